@@ -31,7 +31,7 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   testkit: [...ports, "fanout", "graph", "front", "entities"],
   config: ["domain", "observe"],
   cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
-  scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit", "migrations"],
+  scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit", "datacenters"],
   test: [
     ...ports,
     "fanout",

@@ -10,14 +10,14 @@ import { removeReposts } from "@rookery/store/posts/PostChanges"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { apply } from "../postgres/Apply.ts"
 import { ballotsOf, renewPolls, saveVotes } from "../postgres/ApplyPolls.ts"
 import type { Hold } from "../postgres/HeldNotifications.ts"
 import * as Outgoing from "../postgres/Outgoing.ts"
 import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
-import { changeOf, pollKind, type Settings } from "../postgres/Settings.ts"
+import { changeOf, type Settings } from "../postgres/Settings.ts"
 import * as Tombstones from "../postgres/Tombstones.ts"
 import type { PostContent } from "../posts/PostContent.ts"
 import * as AccessChanges from "../restrictions/AccessChanges.ts"
@@ -151,7 +151,10 @@ const make = (settings: Settings) =>
         accountsOf: (ids: ReadonlyArray<AccountId>) => Repair.accountsOf(sql, ids),
         /** Returns polls of this datacenter with their current totals, and sends them to all others. At most 1,000. */
         renewPolls: (ids: ReadonlyArray<PostId>): Sql<ReadonlyArray<ReplicatedChange>> =>
-          Effect.map(renewPolls(sql, ids), (rows) => rows.map(({ payload }) => changeOf({ kind: pollKind, payload }))),
+          Effect.map(
+            renewPolls(sql, ids),
+            (rows) => rows.map(({ payload }) => changeOf({ kind: kinds.Poll, payload }))
+          ),
         /** Returns the ballot of each vote's poll as it is known here, or 0. Fails if a vote's ticket is revoked. */
         ballotsOf: (votes: ReadonlyArray<Vote>) => ballotsOf(sql, votes),
         /**

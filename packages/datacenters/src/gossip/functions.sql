@@ -34,7 +34,7 @@ BEGIN
     IF added.until > millis_of(clock_timestamp()) THEN RETURN '"until" of "formerMachines" is in the future: give a time that has passed'; END IF;
     CONTINUE WHEN added.datacenter = me OR NOT EXISTS (SELECT FROM used_machines() WHERE machine BETWEEN added.first AND added.last);
     IF EXISTS (
-      SELECT FROM (SELECT id FROM accounts WHERE NOT remote UNION ALL SELECT id FROM posts WHERE content <> 1) own
+      SELECT FROM (SELECT id FROM accounts WHERE NOT remote UNION ALL SELECT id FROM posts WHERE content <> :textLocation.remote) own
       WHERE id < id_at(added.until + 1, 0) AND ((id >> 12) & 1023) BETWEEN added.first AND added.last AND NOT is_remote(id)
     ) THEN
       RETURN 'the "formerMachines" of another datacenter include accounts or posts of this one: give them an earlier "until"';

@@ -9,6 +9,24 @@ import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
 import * as Datacenters from "../Datacenters.ts"
 import type { Positions } from "./Positions.ts"
 
+/**
+ * Numbers in messages and in `gossip_outbox`; never reuse one. Posts with tags or pictures have their own kind in
+ * messages, which saves a byte in all other posts.
+ */
+export const kinds = {
+  Account: 1,
+  AccountCounts: 2,
+  Post: 3,
+  Tombstone: 4,
+  Follow: 5,
+  Answer: 6,
+  Block: 7,
+  Like: 8,
+  Counts: 9,
+  PostWithParts: 10,
+  Poll: 11
+} as const
+
 interface Sent {
   /** The positions that the change's message named. The decoder sets them. Queued messages may have none. */
   readonly senderPositions?: Positions

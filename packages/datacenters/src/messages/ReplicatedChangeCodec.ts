@@ -5,6 +5,7 @@ import * as ByteCodec from "./ByteCodec.ts"
 import { fitted } from "./FittedProfile.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 import {
+  kinds,
   type ReplicatedAccount,
   type ReplicatedChange,
   type ReplicatedPoll,
@@ -12,24 +13,6 @@ import {
   verdicts
 } from "./ReplicatedChange.ts"
 import * as ReplicatedPostCodec from "./ReplicatedPostCodec.ts"
-
-/**
- * Numbers in the messages; never reuse one. Posts with tags or pictures have their own kind, which saves a byte in all
- * other posts.
- */
-const kinds = {
-  Account: 1,
-  AccountCounts: 2,
-  Post: 3,
-  Tombstone: 4,
-  Follow: 5,
-  Answer: 6,
-  Block: 7,
-  Like: 8,
-  Counts: 9,
-  PostWithParts: 10,
-  Poll: 11
-} as const
 
 /** Every kind from this number on must be written as `kind | length | fields`, so that earlier versions can skip it. */
 const firstKindWithLength = 12

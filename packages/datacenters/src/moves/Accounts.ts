@@ -1,9 +1,11 @@
 /** The steps of a move that change the two accounts and their names. */
 import * as AccountStore from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { inline } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
+import { kinds } from "../messages/ReplicatedChange.ts"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import { assignFreeNames } from "../postgres/ApplyAccounts.ts"
 import { assignUsernames } from "../postgres/AssignUsernames.ts"
@@ -40,7 +42,9 @@ export const create = Step.make(
       if (typeof made === "string") return yield* Effect.fail(`another account there has this ${made}`)
       yield* setSuspended(sql, move, true)
       // Other datacenters must not see it before the suspension.
-      yield* sql`DELETE FROM gossip_outbox WHERE kind = 1 AND key = ${successor} AND payload->'suspended' = 'false'`
+      yield* sql`DELETE FROM gossip_outbox WHERE kind = ${
+        inline(kinds.Account)
+      } AND key = ${successor} AND payload->'suspended' = 'false'`
     }
     return yield* Step.lockArrival(sql, move)
   })

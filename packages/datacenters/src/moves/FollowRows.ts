@@ -3,14 +3,14 @@
  * approval.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { int8s } from "@rookery/store/db/Statement"
+import { inline, int8s } from "@rookery/store/db/Statement"
 import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
 import { edgeChange, flagColumns } from "@rookery/store/relations/EdgeChange"
 import type { FollowFlags } from "@rookery/store/relations/FollowStore"
 import { blockedBetween } from "@rookery/store/relations/RelationRules"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import { verdicts } from "../messages/ReplicatedChange.ts"
+import { kinds, verdicts } from "../messages/ReplicatedChange.ts"
 
 type Pair = readonly [follower: AccountId, followee: AccountId]
 
@@ -33,7 +33,9 @@ export const acceptInAdvance = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<P
         blockedBetween(sql, "pairs.follower", "pairs.followee")
       } ON CONFLICT DO NOTHING RETURNING r
     )
-    SELECT count(gossip_put(home_of((r).follower), 6::smallint, (r).followee, gossip_answer(r))) FROM answered`
+    SELECT count(gossip_put(home_of((r).follower), ${
+      inline(kinds.Answer)
+    }::smallint, (r).followee, gossip_answer(r))) FROM answered`
 
 const pairOf = (sql: SqlClient.SqlClient, [follower, followee]: Pair, flags: FollowFlags) => sql`pair AS (
     SELECT a.id AS follower, a.no AS follower_no, a.shard, b.id AS followee, b.no AS followee_no, ${

@@ -7,9 +7,9 @@ import { postsWith } from "@rookery/store/posts/PostRows"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Positions } from "../messages/Positions.ts"
-import type { ReplicatedChange, ReplicatedPost } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedChange, type ReplicatedPost } from "../messages/ReplicatedChange.ts"
 import type { PostTotals } from "../messages/requests/ReadRequests.ts"
-import { changeOf, pollKind, postKind, type StoredChange } from "../postgres/Settings.ts"
+import { changeOf, type StoredChange } from "../postgres/Settings.ts"
 import * as PostContent from "../posts/PostContent.ts"
 import { positionsSql } from "../restrictions/PositionStore.ts"
 import { countsOf } from "../rows/PostStates.ts"
@@ -62,7 +62,7 @@ const columnsFor = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => {
 }
 
 const announcementOf = (post: Post, references: Columns["references"]): ReplicatedPost => ({
-  ...changeOf({ kind: postKind, payload: references }) as ReplicatedPost,
+  ...changeOf({ kind: kinds.Post, payload: references }) as ReplicatedPost,
   id: post.id,
   author: post.author,
   version: post.version,
@@ -84,7 +84,7 @@ const ownedOf = (
   const content = PostContent.ofPost(post)
   return {
     announced: announcementOf(post, references),
-    poll: pollChange === null ? undefined : changeOf({ kind: pollKind, payload: pollChange }),
+    poll: pollChange === null ? undefined : changeOf({ kind: kinds.Poll, payload: pollChange }),
     totals: { id: post.id, ...countsOf(post), isQuoteRevoked: post.isQuoteRevoked === true },
     content,
     contentBytes: Buffer.byteLength(JSON.stringify(content, idsAsText)),

@@ -8,7 +8,7 @@ import { hasRow } from "@rookery/store/db/Lookups"
 import { bools, int2s, int4s, int8s, storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type { ReplicatedAccount, ReplicatedAccountCounts } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedAccount, type ReplicatedAccountCounts } from "../messages/ReplicatedChange.ts"
 import { fieldsOf, type Settings } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -70,7 +70,7 @@ const keysOf = (
   )
 
 /** Condition for the profile `b`: the account was locked in a later version, which has overtaken it (AccessChanges.ts). */
-const hasLaterLock = hasRow("access_changes", "kind = 1 AND account = b.id AND version > b.version")
+const hasLaterLock = hasRow("access_changes", `kind = ${kinds.Account} AND account = b.id AND version > b.version`)
 
 /**
  * Updates the copies. Returns accounts that are visible again: people must now be notified of what these did before.

@@ -15,6 +15,7 @@ import type {
   ReplicatedLike
 } from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
+import { followChanges } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -118,8 +119,6 @@ const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>)
       } b ON true`
 }
 
-const bits = { began: 1, ended: 2, asked: 4, unasked: 8 } as const
-
 export interface AppliedRelations {
   /** Pairs of a remote follower and an own account that must be notified. */
   readonly followed: ReadonlyArray<Pair>
@@ -153,10 +152,10 @@ const applyPairs = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>) =>
       FROM unnest(${followers}, ${followees}) AS i (follower, followee)`
     const having = (bit: number) =>
       rows.filter((row) => (row.done & bit) !== 0).map((row): Pair => [row.follower, row.followee])
-    yield* withdraw(sql, having(bits.ended), notificationKind.follow)
-    yield* withdraw(sql, having(bits.unasked), notificationKind.follow_request)
+    yield* withdraw(sql, having(followChanges.ended), notificationKind.follow)
+    yield* withdraw(sql, having(followChanges.unasked), notificationKind.follow_request)
     const changed = rows.filter((row) => row.done !== 0)
-    return { followed: having(bits.began), requested: having(bits.asked), changed }
+    return { followed: having(followChanges.began), requested: having(followChanges.asked), changed }
   })
 
 /** Locks rows in the same order as all changes of relations: readers, then authors, each by id. */

@@ -1,5 +1,6 @@
 /** Compares a topology with the machine numbers that a database has used. */
-import { int2s } from "@rookery/store/db/Statement"
+import { textLocations } from "@rookery/store/archive/Reader"
+import { inline, int2s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"
@@ -36,7 +37,9 @@ export const strays = Effect.gen(function*() {
     WITH stray AS (
       SELECT id, true AS is_account FROM accounts WHERE NOT remote AND is_remote(id)
       UNION ALL
-      SELECT id, false FROM posts WHERE content <> 1 AND deleted_at IS NULL AND is_remote(id) AND id < (
+      SELECT id, false FROM posts WHERE content <> ${
+        inline(textLocations.remote)
+      } AND deleted_at IS NULL AND is_remote(id) AND id < (
         SELECT id_at(max(used_until) + 1, 0) FROM used_machines() WHERE is_remote(id_at(used_until, machine)))
     )
     SELECT count(*) FILTER (WHERE is_account)::int AS accounts, count(*) FILTER (WHERE NOT is_account)::int AS posts,

@@ -2,15 +2,16 @@
  * Outgoing changes in numbered batches. Changed counters are collected and become outgoing changes from time to time.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import { int8s } from "@rookery/store/db/Statement"
+import { inline, int8s } from "@rookery/store/db/Statement"
 import * as ReactionSql from "@rookery/store/reactions/ReactionSql"
 import { Array as Arrays, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { createHash } from "node:crypto"
 import { batchChangesMax, type GossipBatch } from "../gossip/GossipTypes.ts"
+import { kinds } from "../messages/ReplicatedChange.ts"
 import { sendsCounts } from "../rows/Retention.ts"
 import { renewPolls } from "./ApplyPolls.ts"
-import { changeOf, lastKind, type Settings, type StoredChange } from "./Settings.ts"
+import { changeOf, lastKind, marks, type Settings, type StoredChange } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -96,12 +97,12 @@ export const backlog = (sql: SqlClient.SqlClient) =>
  */
 const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
-    const marks = yield* sql<{ key: bigint }>`
-      SELECT key FROM gossip_marks WHERE kind = 0 ORDER BY key LIMIT ${limit}`
-    if (marks.length === 0) return 0
-    const ids = int8s(marks.map((mark) => mark.key))
+    const marked = yield* sql<{ key: bigint }>`
+      SELECT key FROM gossip_marks WHERE kind = ${inline(marks.post)} ORDER BY key LIMIT ${limit}`
+    if (marked.length === 0) return 0
+    const ids = int8s(marked.map((mark) => mark.key))
     yield* sql`SELECT post_id FROM post_counts WHERE post_id = ANY(${ids}) ORDER BY post_id FOR NO KEY UPDATE`
-    yield* sql`DELETE FROM gossip_marks WHERE kind = 0 AND key = ANY(${ids})`
+    yield* sql`DELETE FROM gossip_marks WHERE kind = ${inline(marks.post)} AND key = ANY(${ids})`
     yield* sql`
       WITH own AS MATERIALIZED (
         SELECT c.post_id, c.likes - coalesce(e.likes, 0) AS likes, c.reposts - coalesce(e.reposts, 0) AS reposts,
@@ -120,20 +121,26 @@ const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<n
           IS DISTINCT FROM (excluded.likes, excluded.reposts, excluded.replies, excluded.reactions) RETURNING k
       )
       INSERT INTO gossip_outbox (destination, kind, key, payload)
-      SELECT CASE WHEN toward.everybody THEN -1 ELSE home_of((k).post_id) END, 9, (k).post_id, gossip_counts(k)
+      SELECT CASE WHEN toward.everybody THEN -1 ELSE home_of((k).post_id) END, ${
+        inline(kinds.Counts)
+      }, (k).post_id, gossip_counts(k)
       FROM kept, gossip_sends_counts() AS toward (everybody)
       WHERE toward.everybody OR home_of((k).post_id) <> ${own}::smallint`
-    return marks.length
+    return marked.length
   }))
 
 const accountCounts = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
-    const marks = yield* sql<{ key: bigint }>`
-      SELECT DISTINCT key FROM gossip_marks WHERE kind IN (1, 2) ORDER BY key LIMIT ${limit}`
-    if (marks.length === 0) return 0
-    const ids = int8s(marks.map((mark) => mark.key))
-    const unmark = sql`DELETE FROM gossip_marks WHERE kind IN (1, 2) AND key = ANY(${ids})`
-    if (!(yield* sendsCounts(sql))) return yield* Effect.as(unmark, marks.length)
+    const marked = yield* sql<{ key: bigint }>`
+      SELECT DISTINCT key FROM gossip_marks WHERE kind IN (${inline(marks.author)}, ${
+        inline(marks.reader)
+      }) ORDER BY key LIMIT ${limit}`
+    if (marked.length === 0) return 0
+    const ids = int8s(marked.map((mark) => mark.key))
+    const unmark = sql`DELETE FROM gossip_marks WHERE kind IN (${inline(marks.author)}, ${
+      inline(marks.reader)
+    }) AND key = ANY(${ids})`
+    if (!(yield* sendsCounts(sql))) return yield* Effect.as(unmark, marked.length)
     yield* sql`SELECT account FROM readers WHERE account = ANY(${ids}) ORDER BY account FOR NO KEY UPDATE`
     yield* sql`SELECT account FROM authors WHERE account = ANY(${ids}) ORDER BY account FOR NO KEY UPDATE`
     yield* unmark
@@ -146,29 +153,33 @@ const accountCounts = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
         ON CONFLICT (account) DO UPDATE SET version = excluded.version, followers = excluded.followers,
           following = excluded.following, statuses = excluded.statuses, last_status_at = excluded.last_status_at RETURNING k
       )
-      INSERT INTO gossip_outbox (destination, kind, key, payload) SELECT -1, 2, (k).account, gossip_account_counts(k) FROM kept`
-    return marks.length
+      INSERT INTO gossip_outbox (destination, kind, key, payload) SELECT -1, ${
+        inline(kinds.AccountCounts)
+      }, (k).account, gossip_account_counts(k) FROM kept`
+    return marked.length
   }))
 
 /** Sends polls with new votes. */
 const pollTotals = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
-    const marks = yield* sql<{ key: PostId }>`SELECT key FROM gossip_marks WHERE kind = 3 ORDER BY key LIMIT ${limit}`
-    if (marks.length === 0) return 0
-    const ids = marks.map((mark) => mark.key)
+    const marked = yield* sql<{ key: PostId }>`SELECT key FROM gossip_marks WHERE kind = ${
+      inline(marks.poll)
+    } ORDER BY key LIMIT ${limit}`
+    if (marked.length === 0) return 0
+    const ids = marked.map((mark) => mark.key)
     yield* renewPolls(sql, ids)
-    yield* sql`DELETE FROM gossip_marks WHERE kind = 3 AND key = ANY(${int8s(ids)})`
-    return marks.length
+    yield* sql`DELETE FROM gossip_marks WHERE kind = ${inline(marks.poll)} AND key = ANY(${int8s(ids)})`
+    return marked.length
   }))
 
 export const replicateCounts = (sql: SqlClient.SqlClient, { datacenters }: Settings, limit: number): Sql<number> =>
   Effect.gen(function*() {
     const marked = yield* sql<{ kind: number }>`
-      SELECT k.kind FROM generate_series(0, 3) AS k (kind),
+      SELECT k.kind FROM generate_series(${inline(marks.post)}, ${inline(marks.poll)}) AS k (kind),
         LATERAL (SELECT FROM gossip_marks WHERE kind = k.kind ORDER BY key LIMIT 1) m`
-    const kinds = new Set(marked.map(({ kind }) => kind))
-    const posts = kinds.has(0) ? yield* postCounts(sql, datacenters.own, limit) : 0
-    const accounts = kinds.has(1) || kinds.has(2) ? yield* accountCounts(sql, limit) : 0
-    const polls = kinds.has(3) ? yield* pollTotals(sql, limit) : 0
+    const found = new Set(marked.map(({ kind }) => kind))
+    const posts = found.has(marks.post) ? yield* postCounts(sql, datacenters.own, limit) : 0
+    const accounts = found.has(marks.author) || found.has(marks.reader) ? yield* accountCounts(sql, limit) : 0
+    const polls = found.has(marks.poll) ? yield* pollTotals(sql, limit) : 0
     return posts + accounts + polls
   })

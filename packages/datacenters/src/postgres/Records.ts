@@ -2,11 +2,12 @@
 import { groupOf, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
+import { kinds } from "../messages/ReplicatedChange.ts"
 
 /** How to find the records of a kind, and how to turn them into changes. */
 interface Source {
-  /** SQL for the kind number, as in `gossip_outbox`. */
-  readonly kind: string
+  /** The number of the change's kind, or SQL for it. */
+  readonly kind: number | string
   readonly payload: string
   /**
    * Selects all rows of the range, so that a limit bounds the work. Each has `key`, `other`, `state`, and `asked`:
@@ -168,41 +169,41 @@ const active = "version * 2 + active::int"
 
 export const sources: Readonly<Record<GossipKind, Source>> = {
   posts: {
-    kind: "CASE WHEN (r).deleted_at IS NULL THEN 3 ELSE 4 END",
+    kind: `CASE WHEN (r).deleted_at IS NULL THEN ${kinds.Post} ELSE ${kinds.Tombstone} END`,
     payload: postPayload.replaceAll("r.", "(r)."),
     rows: posts
   },
-  direct: { kind: "3", payload: postPayload.replaceAll("r.", "(r)."), rows: direct },
+  direct: { kind: kinds.Post, payload: postPayload.replaceAll("r.", "(r)."), rows: direct },
   references: {
-    kind: "3",
+    kind: kinds.Post,
     payload: `${postPayload} || gossip_references(r.id, r.version, r.visibility)`.replaceAll("r.", "(r)."),
     rows: references
   },
-  accounts: { kind: "1", payload: "made", rows: accounts },
-  counts: { kind: "9", payload: "gossip_counts(r)", rows: postCounts },
+  accounts: { kind: kinds.Account, payload: "made", rows: accounts },
+  counts: { kind: kinds.Counts, payload: "gossip_counts(r)", rows: postCounts },
   accountCounts: {
-    kind: "2",
+    kind: kinds.AccountCounts,
     payload: "gossip_account_counts(r)",
     rows: accountCounts
   },
-  polls: { kind: "11", payload: "gossip_poll(r)", rows: polls },
+  polls: { kind: kinds.Poll, payload: "gossip_poll(r)", rows: polls },
   follows: {
-    kind: "5",
+    kind: kinds.Follow,
     payload: "gossip_follow(r)",
     rows: pairs("remote_follows", edge, edge, "version * 4 + active::int * 2 + asked::int", "version > 0")
   },
   answers: {
-    kind: "6",
+    kind: kinds.Answer,
     payload: "gossip_answer(r)",
     rows: pairs("remote_follows", ["followee", "follower"], edge, "answer_version * 4 + verdict", "answer_version > 0")
   },
   blocks: {
-    kind: "7",
+    kind: kinds.Block,
     payload: "gossip_block(r)",
     rows: pairs("remote_blocks", ["account", "target"], ["account", "target"], active, "true")
   },
   likes: {
-    kind: "8",
+    kind: kinds.Like,
     payload: "gossip_like(r)",
     rows: pairs("remote_likes", ["account", "post_id"], ["account", "post_id"], withReactions(active, "emoji"), "true")
   }

@@ -1,11 +1,11 @@
 /** Compares records with another datacenter, and returns those that it lacks. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { int8s } from "@rookery/store/db/Statement"
+import { inline, int8s } from "@rookery/store/db/Statement"
 import { isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { GossipDigest, GossipKey, GossipRange } from "../gossip/GossipTypes.ts"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { partsOf, sources } from "./Records.ts"
 import { changeOf, type StoredChange } from "./Settings.ts"
 
@@ -45,7 +45,7 @@ export const changes = (
     alongIndex(
       sql,
       sql<StoredChange>`
-      SELECT ${sql.literal(kind)} AS kind, ${sql.literal(payload)} AS payload
+      SELECT ${sql.literal(`${kind}`)} AS kind, ${sql.literal(payload)} AS payload
       FROM (${found(sql, range)}) found WHERE asked ORDER BY key, other LIMIT ${limit}`
     ),
     (rows) => rows.map(changeOf)
@@ -76,7 +76,9 @@ export const postsOf = (
 ): Sql<ReadonlyArray<ReplicatedChange>> =>
   Effect.map(
     sql<StoredChange>`
-      SELECT CASE WHEN p.deleted_at IS NULL AND p.id IS NOT NULL THEN 3 ELSE 4 END AS kind,
+      SELECT CASE WHEN p.deleted_at IS NULL AND p.id IS NOT NULL THEN ${inline(kinds.Post)} ELSE ${
+        inline(kinds.Tombstone)
+      } END AS kind,
         CASE WHEN p.id IS NULL THEN gossip_tombstone(i.id, i.id, now())
           WHEN p.deleted_at IS NOT NULL THEN gossip_tombstone(p.id, p.author, p.deleted_at)
           ELSE gossip_post(p.id, p.author, p.version, p.visibility, p.sensitive, p.reply_to, p.reply_to_author, p.repost_of,
@@ -97,7 +99,9 @@ export const accountsOf = (
 ): Sql<ReadonlyArray<ReplicatedChange>> =>
   Effect.map(
     sql<StoredChange>`
-      SELECT 1 AS kind, gossip_account(a) AS payload FROM accounts a WHERE a.id = ANY(${int8s(ids)}) AND NOT a.remote
+      SELECT ${inline(kinds.Account)} AS kind, gossip_account(a) AS payload FROM accounts a WHERE a.id = ANY(${
+        int8s(ids)
+      }) AND NOT a.remote
       UNION ALL
       SELECT 1, gossip_gone(g.id, g.version) FROM accounts_gone g WHERE g.id = ANY(${int8s(ids)})
       UNION ALL

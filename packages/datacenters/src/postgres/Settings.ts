@@ -1,6 +1,6 @@
 /** Settings of the replication store, and the database format of changes. */
 import type { Datacenters } from "../Datacenters.ts"
-import type { ReplicatedAccount, ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedAccount, type ReplicatedChange } from "../messages/ReplicatedChange.ts"
 
 export interface Settings {
   readonly datacenters: Datacenters
@@ -19,26 +19,16 @@ export interface Settings {
  */
 export const ageMarginMillis = 3_600_000
 
-/** Kinds in the order of their numbers in `gossip_outbox` and on the wire, from 1. */
-const tags = [
-  "Account",
-  "AccountCounts",
-  "Post",
-  "Tombstone",
-  "Follow",
-  "Answer",
-  "Block",
-  "Like",
-  "Counts",
-  "Post",
-  "Poll"
-] as const
+const tags: ReadonlyMap<number, string> = new Map(Object.entries(kinds).map(([tag, kind]) => [kind, tag]))
 
 /** Rows of higher kinds come from a later version, and wait for a runner that has it. */
-export const lastKind = tags.length
+export const lastKind = Math.max(...tags.keys())
 
-export const postKind = tags.indexOf("Post") + 1
-export const pollKind = tags.indexOf("Poll") + 1
+/** Values of `gossip_marks.kind`: whose counters have changed. */
+export const marks = { post: 0, author: 1, reader: 2, poll: 3 } as const
+
+/** The bits in the result of `gossip_settle`: what has happened to a follow and to its request. */
+export const followChanges = { began: 1, ended: 2, asked: 4, unasked: 8 } as const
 
 const idNames = new Set([
   "id",
@@ -75,7 +65,7 @@ const valueOf = (name: string, value: unknown): unknown => {
  */
 export const changeOf = ({ kind, payload }: StoredChange): ReplicatedChange => {
   const fields = Object.entries(payload).map(([name, value]) => [name, valueOf(name, value)] as const)
-  return { _tag: tags[kind - 1]!, ...Object.fromEntries(fields) } as unknown as ReplicatedChange
+  return { _tag: tags.get(kind)!, ...Object.fromEntries(fields) } as unknown as ReplicatedChange
 }
 
 /** Returns the fields of a profile as JSON. */

@@ -4,7 +4,7 @@ CREATE FUNCTION gossip_follow(r remote_follows) RETURNS jsonb LANGUAGE sql STABL
     'active', (r).active, 'asked', (r).asked)
 $$;
 
--- Returns the followee's answer as it is sent. Verdicts: 1 pending, 2 accepted, 3 removed.
+-- Returns the followee's answer as it is sent.
 CREATE FUNCTION gossip_answer(r remote_follows) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('follower', (r).follower::text, 'followee', (r).followee::text, 'version', (r).answer_version,
     'verdict', (r).verdict)
@@ -23,7 +23,7 @@ CREATE FUNCTION gossip_follow_changed(f bigint, e bigint, wanted boolean, as_req
       WHERE r.active OR excluded.active
     RETURNING r
   )
-  SELECT gossip_put(home_of(e), 5::smallint, f, gossip_follow(r)) FROM changed
+  SELECT gossip_put(home_of(e), :gossip.Follow::smallint, f, gossip_follow(r)) FROM changed
 $$;
 
 -- Records and sends a local followee's answer. For one version of a follow, the verdict only rises. An answer that ends
@@ -36,13 +36,13 @@ BEGIN
   SELECT * INTO r FROM remote_follows
   WHERE follower = f AND followee = e AND active AND (answer_version, verdict) < (version, said) FOR NO KEY UPDATE;
   IF NOT FOUND THEN RETURN; END IF;
-  had_access := gossip_verdict(r) = 2 OR (gossip_verdict(r) = 0 AND NOT r.asked);
+  had_access := gossip_verdict(r) = :followVerdict.accepted OR (gossip_verdict(r) = 0 AND NOT r.asked);
   UPDATE remote_follows SET answer_version = version, verdict = said WHERE follower = f AND followee = e RETURNING * INTO r;
-  PERFORM gossip_put(home_of(f), 6::smallint, e, gossip_answer(r));
-  IF had_access = (said = 2) THEN RETURN; END IF;
-  IF said = 2 AND NOT EXISTS (SELECT FROM groups WHERE account = e) THEN RETURN; END IF;
+  PERFORM gossip_put(home_of(f), :gossip.Answer::smallint, e, gossip_answer(r));
+  IF had_access = (said = :followVerdict.accepted) THEN RETURN; END IF;
+  IF said = :followVerdict.accepted AND NOT EXISTS (SELECT FROM groups WHERE account = e) THEN RETURN; END IF;
   IF EXISTS (SELECT FROM accounts WHERE id = e AND disabled_at IS NULL) AND EXISTS (SELECT FROM accounts WHERE id = f AND NOT gone) THEN
-    INSERT INTO access_changes (kind, account, target, version, verdict) VALUES (6, e, f, r.version, said);
+    INSERT INTO access_changes (kind, account, target, version, verdict) VALUES (:gossip.Answer, e, f, r.version, said);
   END IF;
 END $$;
 
@@ -57,17 +57,17 @@ BEGIN
   END IF;
   IF EXISTS (SELECT FROM groups WHERE account = e AND private)
     AND NOT EXISTS (SELECT FROM gossip_datacenters WHERE number = home_of(f) AND answers_reads) THEN
-    PERFORM gossip_answered(f, e, 3::smallint);
+    PERFORM gossip_answered(f, e, :followVerdict.removed::smallint);
     RETURN;
   END IF;
   DELETE FROM group_invitations WHERE group_id = e AND account = f;
   invited := FOUND;
   SELECT CASE
-    WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN 3
-    WHEN invited THEN 2
-    WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited) THEN 1 ELSE 2 END INTO said
+    WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN :followVerdict.removed
+    WHEN invited THEN :followVerdict.accepted
+    WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited) THEN :followVerdict.pending ELSE :followVerdict.accepted END INTO said
   FROM accounts a WHERE a.id = e;
-  PERFORM gossip_answered(f, e, coalesce(said, 3)::smallint);
+  PERFORM gossip_answered(f, e, coalesce(said, :followVerdict.removed)::smallint);
 END $$;
 
 -- Sends a follow between two datacenters that began or ended here.
@@ -80,7 +80,7 @@ DECLARE
 BEGIN
   IF before = after OR is_remote(f) = is_remote(e) THEN RETURN NULL; END IF;
   IF is_remote(e) THEN PERFORM gossip_follow_changed(f, e, after, false);
-  ELSE PERFORM gossip_answered(f, e, CASE WHEN after THEN 2 ELSE 3 END::smallint);
+  ELSE PERFORM gossip_answered(f, e, CASE WHEN after THEN :followVerdict.accepted ELSE :followVerdict.removed END::smallint);
   END IF;
   RETURN NULL;
 END $$;
@@ -101,14 +101,14 @@ BEGIN
     OR EXISTS (SELECT FROM follows WHERE follower = OLD.account AND followee = OLD.target AND active) THEN
     RETURN NULL;
   END IF;
-  IF is_remote(OLD.account) THEN PERFORM gossip_answered(OLD.account, OLD.target, 3::smallint);
+  IF is_remote(OLD.account) THEN PERFORM gossip_answered(OLD.account, OLD.target, :followVerdict.removed::smallint);
   ELSE PERFORM gossip_follow_changed(OLD.account, OLD.target, false, false);
   END IF;
   RETURN NULL;
 END $$;
 
 -- Makes follows and follow_requests agree with both sides. An unanswered follow counts, unless it needs approval. Returns
--- bits: 1 followed, 2 unfollowed, 4 asked, 8 no longer asks.
+-- the bits of `followChanges` (Settings.ts).
 CREATE FUNCTION gossip_settle(f bigint, e bigint) RETURNS integer LANGUAGE plpgsql AS $$
 DECLARE
   r remote_follows; v smallint; done integer := 0; visible boolean; pending boolean; needs_approval boolean;
@@ -125,20 +125,20 @@ BEGIN
     needs_approval := EXISTS (SELECT FROM accounts WHERE id = e AND locked)
       OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited);
   END IF;
-  visible := r.active AND NOT blocked AND (v = 2 OR (v = 0 AND NOT needs_approval AND NOT is_remote(f)));
-  pending := r.active AND NOT blocked AND NOT visible AND v < 3 AND (v = 1 OR needs_approval);
+  visible := r.active AND NOT blocked AND (v = :followVerdict.accepted OR (v = 0 AND NOT needs_approval AND NOT is_remote(f)));
+  pending := r.active AND NOT blocked AND NOT visible AND v < :followVerdict.removed AND (v = :followVerdict.pending OR needs_approval);
   IF visible <> stood THEN
     IF is_remote(f) THEN PERFORM gossip_far_edge(f, e, visible); ELSE PERFORM gossip_own_edge(f, e, visible); END IF;
-    done := done + CASE WHEN visible THEN 1 ELSE 2 END;
+    done := done + CASE WHEN visible THEN :followChange.began ELSE :followChange.ended END;
   END IF;
   IF pending AND NOT waited THEN
     INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify, languages)
     SELECT f, e, a.no, b.no, coalesce(x.reblogs, true), coalesce(x.notify, false), x.languages
     FROM accounts a JOIN accounts b ON b.id = e LEFT JOIN follows x ON x.follower = f AND x.followee = e WHERE a.id = f;
-    done := done + 4;
+    done := done + :followChange.asked;
   ELSIF waited AND NOT pending THEN
     DELETE FROM follow_requests WHERE account = f AND target = e;
-    done := done + 8;
+    done := done + :followChange.unasked;
   END IF;
   RETURN done;
 END $$;
@@ -158,8 +158,8 @@ BEGIN
   RETURNING follow_version INTO set_version;
   UPDATE authors SET edge_sequence = edge_sequence + 1, followers = followers + step WHERE account = e
   RETURNING edge_sequence INTO place;
-  INSERT INTO gossip_marks (kind, key) VALUES (2, f) ON CONFLICT DO NOTHING;
-  INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (f, 3, jsonb_build_object(
+  INSERT INTO gossip_marks (kind, key) VALUES (:gossipMark.reader, f) ON CONFLICT DO NOTHING;
+  INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (f, :outbox.Edge, jsonb_build_object(
     'follower', f::text, 'followerNo', edge.follower_no, 'followerShard', edge.follower_shard, 'followee', e::text,
     'followeeNo', edge.followee_no, 'active', visible, 'version', edge.version, 'sequence', place,
     'followVersion', set_version), clock_timestamp());
@@ -173,7 +173,7 @@ BEGIN
   SELECT f, e, a.no, b.no, 0, visible FROM accounts a, accounts b WHERE a.id = f AND b.id = e
   ON CONFLICT (follower, followee) DO UPDATE SET active = visible, version = x.version + 1, id = excluded.id, created_at = now();
   UPDATE authors SET followers_elsewhere = followers_elsewhere + CASE WHEN visible THEN 1 ELSE -1 END WHERE account = e;
-  INSERT INTO gossip_marks (kind, key) VALUES (1, e) ON CONFLICT DO NOTHING;
+  INSERT INTO gossip_marks (kind, key) VALUES (:gossipMark.author, e) ON CONFLICT DO NOTHING;
 END $$;
 
 -- Returns a block as it is sent.
@@ -189,7 +189,7 @@ DECLARE
 BEGIN
   IF is_remote(b.account) OR NOT is_remote(b.target) THEN RETURN NULL; END IF;
   IF TG_OP = 'INSERT' THEN
-    PERFORM gossip_answered(b.target, b.account, 3::smallint);
+    PERFORM gossip_answered(b.target, b.account, :followVerdict.removed::smallint);
     IF EXISTS (SELECT FROM remote_follows WHERE follower = b.account AND followee = b.target AND active) THEN
       PERFORM gossip_follow_changed(b.account, b.target, false, false);
     END IF;
@@ -197,9 +197,9 @@ BEGIN
   INSERT INTO remote_blocks AS r (account, target, version, active)
   VALUES (b.account, b.target, nextval('gossip_versions'), TG_OP = 'INSERT')
   ON CONFLICT (account, target) DO UPDATE SET version = excluded.version, active = excluded.active RETURNING r.* INTO sent;
-  PERFORM gossip_put(home_of(b.target), 7::smallint, b.account, gossip_block(sent));
+  PERFORM gossip_put(home_of(b.target), :gossip.Block::smallint, b.account, gossip_block(sent));
   IF sent.active THEN
-    INSERT INTO access_changes (kind, account, target, version) VALUES (7, b.account, b.target, sent.version);
+    INSERT INTO access_changes (kind, account, target, version) VALUES (:gossip.Block, b.account, b.target, sent.version);
   END IF;
   RETURN NULL;
 END $$;
@@ -225,7 +225,7 @@ BEGIN
   IF is_remote(who) THEN RETURN; END IF;
   IF raise_version THEN UPDATE readers SET follow_version = follow_version + 1 WHERE account = who; END IF;
   INSERT INTO outbox (owner, kind, payload, claimed_until)
-  SELECT who, 6, jsonb_build_object('windows', jsonb_build_array(jsonb_build_object(
+  SELECT who, :outbox.Relation, jsonb_build_object('windows', jsonb_build_array(jsonb_build_object(
     'reader', a.id::text, 'readerNo', a.no, 'readerShard', a.shard, 'followVersion', r.follow_version,
     'other', o.id::text, 'otherNo', o.no,
     'following', EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = o.id AND f.active),

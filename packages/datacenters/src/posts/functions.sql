@@ -25,7 +25,7 @@ $$;
 CREATE FUNCTION gossip_posted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
-  SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
+  SELECT d, :gossip.Post, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
     n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND is_open_to_followers(t.visibility)), n.media IS NOT NULL)
     || gossip_group(n.parts)
   FROM new_rows n CROSS JOIN LATERAL gossip_recipients(n.visibility, n.mentions, n.parts) d
@@ -37,7 +37,7 @@ END $$;
 CREATE FUNCTION gossip_post_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
-  SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
+  SELECT d, :gossip.Post, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
     n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND is_open_to_followers(t.visibility)), n.media IS NOT NULL)
     || gossip_group(n.parts)
   FROM new_rows n JOIN old_rows o ON o.id = n.id
@@ -46,7 +46,7 @@ BEGIN
   ) x (d)
   WHERE n.version <> o.version AND n.deleted_at IS NULL AND NOT is_remote(n.author)
   UNION ALL
-  SELECT -1, 4, n.id, gossip_tombstone(n.id, n.author, n.deleted_at) FROM new_rows n JOIN old_rows o ON o.id = n.id
+  SELECT -1, :gossip.Tombstone, n.id, gossip_tombstone(n.id, n.author, n.deleted_at) FROM new_rows n JOIN old_rows o ON o.id = n.id
   WHERE n.deleted_at IS NOT NULL AND o.deleted_at IS NULL AND NOT is_remote(n.author);
   RETURN NULL;
 END $$;
@@ -67,7 +67,7 @@ BEGIN
     ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active, emoji = excluded.emoji RETURNING r
   )
   INSERT INTO gossip_outbox (destination, kind, key, payload)
-  SELECT home_of((r).post_id), 8, (r).account, gossip_like(r) FROM changed WHERE home_of((r).post_id) IS NOT NULL;
+  SELECT home_of((r).post_id), :gossip.Like, (r).account, gossip_like(r) FROM changed WHERE home_of((r).post_id) IS NOT NULL;
   RETURN NULL;
 END $$;
 
@@ -80,7 +80,7 @@ $$;
 -- Marks new counters of posts, to be sent later.
 CREATE FUNCTION gossip_counts_made() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n
+  INSERT INTO gossip_marks (kind, key) SELECT :gossipMark.post, n.post_id FROM new_rows n
   WHERE (n.likes, n.reposts, n.replies) <> (0, 0, 0) AND (
     (SELECT gossip_sends_counts()) OR is_remote(n.post_id) AND ((n.reposts, n.replies) <> (0, 0) OR EXISTS (
       SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
@@ -91,7 +91,7 @@ END $$;
 -- Marks changed counters of posts, to be sent later.
 CREATE FUNCTION gossip_counts_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
+  INSERT INTO gossip_marks (kind, key) SELECT :gossipMark.post, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
   WHERE (n.likes, n.reposts, n.replies, n.reactions) IS DISTINCT FROM (o.likes, o.reposts, o.replies, o.reactions) AND (
     (SELECT gossip_sends_counts()) OR is_remote(n.post_id) AND ((n.reposts, n.replies) <> (o.reposts, o.replies) OR EXISTS (
       SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
@@ -124,10 +124,10 @@ BEGIN
   IF is_remote(NEW.post_id) OR NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own) THEN RETURN NULL; END IF;
   IF TG_OP = 'INSERT' OR NEW.version <> OLD.version THEN
     INSERT INTO gossip_outbox (destination, kind, key, payload)
-    SELECT d, 11, NEW.post_id, gossip_poll(NEW)
+    SELECT d, :gossip.Poll, NEW.post_id, gossip_poll(NEW)
     FROM posts p CROSS JOIN LATERAL gossip_recipients(p.visibility, p.mentions, p.parts) d WHERE p.id = NEW.post_id;
   ELSIF (NEW.votes, NEW.voters) <> (OLD.votes, OLD.voters) THEN
-    INSERT INTO gossip_marks (kind, key) VALUES (3, NEW.post_id) ON CONFLICT DO NOTHING;
+    INSERT INTO gossip_marks (kind, key) VALUES (:gossipMark.poll, NEW.post_id) ON CONFLICT DO NOTHING;
   END IF;
   RETURN NULL;
 END $$;

@@ -34,9 +34,9 @@ END $$;
 CREATE FUNCTION gossip_profile() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NEW.remote THEN RETURN NULL; END IF;
-  PERFORM gossip_put(-1::smallint, 1::smallint, NEW.id, gossip_account(NEW));
+  PERFORM gossip_put(-1::smallint, :gossip.Account::smallint, NEW.id, gossip_account(NEW));
   IF TG_OP = 'UPDATE' AND NEW.locked AND NOT OLD.locked THEN
-    INSERT INTO access_changes (kind, account, version) VALUES (1, NEW.id, NEW.gossip_version);
+    INSERT INTO access_changes (kind, account, version) VALUES (:gossip.Account, NEW.id, NEW.gossip_version);
   END IF;
   RETURN NULL;
 END $$;
@@ -48,7 +48,7 @@ DECLARE
 BEGIN
   IF OLD.remote THEN RETURN NULL; END IF;
   INSERT INTO accounts_gone (id, version) VALUES (OLD.id, v);
-  PERFORM gossip_put(-1::smallint, 1::smallint, OLD.id, gossip_gone(OLD.id, v));
+  PERFORM gossip_put(-1::smallint, :gossip.Account::smallint, OLD.id, gossip_gone(OLD.id, v));
   RETURN NULL;
 END $$;
 
@@ -56,7 +56,7 @@ END $$;
 CREATE FUNCTION gossip_author_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT gossip_sends_counts() THEN RETURN NULL; END IF;
-  INSERT INTO gossip_marks (kind, key) SELECT 1, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
+  INSERT INTO gossip_marks (kind, key) SELECT :gossipMark.author, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
   WHERE NOT is_remote(n.account) AND (n.followers + n.followers_elsewhere, n.statuses) <>
     (o.followers + o.followers_elsewhere, o.statuses) ORDER BY 2 ON CONFLICT DO NOTHING;
   RETURN NULL;
@@ -66,7 +66,7 @@ END $$;
 CREATE FUNCTION gossip_reader_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT gossip_sends_counts() THEN RETURN NULL; END IF;
-  INSERT INTO gossip_marks (kind, key) SELECT 2, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
+  INSERT INTO gossip_marks (kind, key) SELECT :gossipMark.reader, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
   WHERE n.following <> o.following ORDER BY 2 ON CONFLICT DO NOTHING;
   RETURN NULL;
 END $$;

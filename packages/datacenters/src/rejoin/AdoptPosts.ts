@@ -7,13 +7,13 @@ import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { AccountStore, usernameKey } from "@rookery/store/accounts/AccountStore"
-import { int8s } from "@rookery/store/db/Statement"
+import { inline, int8s } from "@rookery/store/db/Statement"
 import { removeReposts } from "@rookery/store/posts/PostChanges"
 import { republish } from "@rookery/store/posts/PostPublish"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedPost, type ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
 import { insertTombstones, standingOf } from "../postgres/ApplyPosts.ts"
 import { references } from "../postgres/ApplyReferences.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
@@ -36,7 +36,9 @@ const addTombstones = (sql: SqlClient.SqlClient, tombstones: ReadonlyArray<Repli
   Effect.andThen(
     insertTombstones(sql, tombstones),
     sql`
-    SELECT count(gossip_put(-1::smallint, 4::smallint, id, gossip_tombstone(id, author, deleted_at)))
+    SELECT count(gossip_put(-1::smallint, ${
+      inline(kinds.Tombstone)
+    }::smallint, id, gossip_tombstone(id, author, deleted_at)))
     FROM posts WHERE id = ANY(${int8s(tombstones.map(({ id }) => id))})`
   )
 

@@ -1,13 +1,14 @@
 /**
  * Adopts follows, blocks, likes, counters and polls with the versions that the others know. Replication must be off.
  */
-import { bools, int4s, int8s, texts } from "@rookery/store/db/Statement"
+import { bools, inline, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { reactionsOf } from "../postgres/ApplyCounts.ts"
 import { edges } from "../postgres/ApplyEdges.ts"
 import { polls } from "../postgres/ApplyPolls.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
+import { marks } from "../postgres/Settings.ts"
 
 const versionsOf = (copies: ReadonlyArray<{ readonly version: number }>) =>
   int8s(copies.map(({ version }) => BigInt(version)))
@@ -32,7 +33,7 @@ const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) => sql`
       INSERT INTO post_counts AS c (post_id, likes) SELECT post_id, sum(step) FROM (TABLE liked UNION ALL TABLE unliked) s GROUP BY post_id
       ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes RETURNING post_id
     )
-    INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM counted ON CONFLICT DO NOTHING`
+    INSERT INTO gossip_marks (kind, key) SELECT ${inline(marks.post)}, post_id FROM counted ON CONFLICT DO NOTHING`
 
 /**
  * The copies may count lost actions. So they become only the last report, and a row in `gossip_marks` makes the runner
@@ -53,7 +54,7 @@ const postCounts = (sql: SqlClient.SqlClient, own: number, copies: ChangeSet["Co
     ), made AS (
       INSERT INTO post_counts (post_id) TABLE newer ON CONFLICT DO NOTHING
     )
-    INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM newer ON CONFLICT DO NOTHING`
+    INSERT INTO gossip_marks (kind, key) SELECT ${inline(marks.post)}, post_id FROM newer ON CONFLICT DO NOTHING`
 
 /**
  * Marked accounts are always reported again, so only the version matters. It keeps the digests of deleted accounts
@@ -65,7 +66,7 @@ const accountCounts = (sql: SqlClient.SqlClient, copies: ChangeSet["AccountCount
       SELECT *, 0, 0, 0, 0 FROM unnest(${int8s(copies.map(({ id }) => id))}, ${versionsOf(copies)})
       ON CONFLICT (account) DO UPDATE SET version = excluded.version WHERE k.version < excluded.version RETURNING account
     )
-    INSERT INTO gossip_marks (kind, key) SELECT 1, account FROM newer ON CONFLICT DO NOTHING`
+    INSERT INTO gossip_marks (kind, key) SELECT ${inline(marks.author)}, account FROM newer ON CONFLICT DO NOTHING`
 
 /** Adopts the copies that are newer than the records here. All their accounts must exist. */
 export const adoptRecords = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, own: number, copies: ChangeSet) {

@@ -12,17 +12,14 @@ import { taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"
-import { type ReplicatedChange, type Verdict, verdicts } from "../messages/ReplicatedChange.ts"
+import { kinds, type ReplicatedChange, type Verdict, verdicts } from "../messages/ReplicatedChange.ts"
 import { apply, begin } from "../postgres/Apply.ts"
 import { lock } from "../postgres/ApplyEdges.ts"
 import type { Settings } from "../postgres/Settings.ts"
 
-/** The numbers of the same changes in `gossip_outbox`, where a lock is a change of the profile. */
-const kinds = { lock: 1, answer: 6, block: 7 } as const
-
 interface Row {
   readonly id: bigint
-  /** Null if the row was deleted before it was applied. A later version may add kinds. */
+  /** A lock has the kind `Account`. Null if the row was deleted before it was applied. A later version may add kinds. */
   readonly kind: number | null
   readonly account: AccountId
   readonly target: AccountId | null
@@ -35,8 +32,8 @@ export const rowsMax = 500
 
 const changeOf = ({ account, kind, target, verdict, ...row }: Row): ReadonlyArray<ReplicatedChange> => {
   const version = Number(row.version)
-  if (kind === kinds.block) return [{ _tag: "Block", account, target: target!, version, active: true }]
-  return kind === kinds.answer
+  if (kind === kinds.Block) return [{ _tag: "Block", account, target: target!, version, active: true }]
+  return kind === kinds.Answer
     ? [{ _tag: "Answer", follower: target!, followee: account, version, verdict: verdict! }]
     : []
 }
@@ -114,7 +111,7 @@ export const make = (settings: Omit<Settings, "tombstoneMillis">) =>
         for (const [owner, own] of Map.groupBy(present, ({ account }) => ownerOf(settings.datacenters, account))) {
           // Nobody here can follow an account of a cell that this one does not know yet.
           if (owner === undefined) continue
-          const [changes, locks] = [own.flatMap(changeOf), own.filter(({ kind }) => kind === kinds.lock)]
+          const [changes, locks] = [own.flatMap(changeOf), own.filter(({ kind }) => kind === kinds.Account)]
           if (changes.length > 0) yield* apply(sql, { ...settings, tombstoneMillis: 0 }, owner, changes, false)
           relationsChanged.push(...own.flatMap(({ account, target }) => target === null ? [] : [account, target]))
           if (locks.length > 0) { for (const id of yield* lockCopies(sql, owner, locks)) relationsChanged.push(id) }

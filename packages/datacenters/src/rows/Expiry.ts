@@ -11,6 +11,7 @@ import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/posts/Audienc
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
+import { marks } from "../postgres/Settings.ts"
 import * as ExpiredPosts from "./ExpiredPosts.ts"
 import * as Retention from "./Retention.ts"
 
@@ -43,7 +44,7 @@ const reasons = [
   has("post_counts WHERE post_id = p.id AND bookmarks > 0"),
   // The owner has this datacenter's share of the counters, or is about to get it.
   has("post_counts_elsewhere WHERE post_id = p.id AND datacenter = (SELECT own_datacenter())"),
-  has("gossip_marks WHERE kind = 0 AND key = p.id"),
+  has(`gossip_marks WHERE kind = ${marks.post} AND key = p.id`),
   has(`follows f JOIN notifications n ON n.account = f.follower AND n.kind = ${notificationKind.status}
     AND n.object = p.id AND n.from_account = p.author WHERE f.followee = coalesce(${
       groupOf("p")

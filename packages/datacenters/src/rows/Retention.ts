@@ -5,9 +5,11 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as DeletionPause from "@rookery/store/clock/DeletionPause"
+import { inline } from "@rookery/store/db/Statement"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
+import { marks } from "../postgres/Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -78,7 +80,9 @@ export const save = Effect.fnUntraced(
       yield* sql`UPDATE gossip_datacenters SET gets_all_counts = ${!isSparse} WHERE number = ${datacenter}`
       if (change.didSend || isSparse) return
       yield* sql`
-        INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM post_counts UNION ALL SELECT 1, account FROM readers
+        INSERT INTO gossip_marks (kind, key) SELECT ${inline(marks.post)}, post_id FROM post_counts UNION ALL SELECT ${
+          inline(marks.author)
+        }, account FROM readers
         ON CONFLICT DO NOTHING`
     }))
   }

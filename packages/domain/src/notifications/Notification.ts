@@ -86,5 +86,8 @@ export const groupHours = 12
 export const policyActions = ["accept", "filter", "drop"] as const
 export type PolicyAction = (typeof policyActions)[number]
 
+/** The number that SQL functions such as `notice_verdict` return for an action. */
+export const verdictOf = (action: PolicyAction): number => policyActions.indexOf(action)
+
 export const markerTimelines = ["home", "notifications"] as const
 export type MarkerTimeline = (typeof markerTimelines)[number]

@@ -85,7 +85,7 @@ CREATE TRIGGER cached_account AFTER INSERT OR DELETE ON groups FOR EACH ROW
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON list_members FOR EACH ROW
   EXECUTE FUNCTION cached_row_changed('viewer', 'owner');
 CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE ON markers FOR EACH ROW
-  WHEN (new.timeline = 1) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
+  WHEN (new.timeline = :marker.notifications) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW
   EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens
@@ -186,7 +186,7 @@ BEGIN
   END IF;
   people := ARRAY(
     SELECT account FROM notifications WHERE from_account + 0 = sender AND (filtered OR NOT dismissed)
-      AND object * (kind > 1)::int BETWEEN coalesce(about, -9223372036854775807) AND coalesce(about, 9223372036854775807)
+      AND object * (kind > :notification.reblog)::int BETWEEN coalesce(about, -9223372036854775807) AND coalesce(about, 9223372036854775807)
     LIMIT rows_max);
   IF cardinality(people) = rows_max THEN PERFORM log_cache_change('allNotifications', ''); END IF;
   RETURN ARRAY(SELECT DISTINCT unnest(people));
@@ -233,7 +233,7 @@ CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_ro
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW
   EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW
-  WHEN (old.timeline = 1) EXECUTE FUNCTION cached_hearer_changed('account');
+  WHEN (old.timeline = :marker.notifications) EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW
   EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW
@@ -246,7 +246,7 @@ RETURNS trigger LANGUAGE plpgsql SET enable_seqscan TO 'off' SET enable_sort TO 
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
   IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
-    SELECT FROM unnest('{5, 6, 7, 11}'::smallint[]) k, LATERAL (
+    SELECT FROM unnest('{:notification.update, :notification.status, :notification.poll, :notification.quote}'::smallint[]) k, LATERAL (
       SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
     WHERE n.from_account = NEW.followee
   ) THEN
@@ -266,7 +266,7 @@ BEGIN
       IS NOT DISTINCT FROM (OLD.author, OLD.visibility, OLD.mentions, OLD.conversation) THEN
     people := ARRAY(SELECT p FROM unnest(people) p WHERE EXISTS (SELECT FROM filters WHERE account = p OFFSET 0));
   ELSIF EXISTS (
-    SELECT FROM unnest('{0, 1, 12}'::smallint[]) k, LATERAL (
+    SELECT FROM unnest('{:notification.favourite, :notification.reblog, :notification.quoted_update}'::smallint[]) k, LATERAL (
       SELECT FROM notifications WHERE account = OLD.author AND kind = k AND object = OLD.id ORDER BY from_account LIMIT 1) n
   ) THEN
     people := people || OLD.author;

@@ -7,7 +7,7 @@ import * as Outages from "@rookery/observe/Outages"
 import * as Waits from "@rookery/observe/slow/Waits"
 import * as Tracing from "@rookery/observe/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"
-import type { SqlError } from "effect/sql"
+import { type SqlError, Statement } from "effect/sql"
 import { asOperation } from "../admission/ConnectionQueue.ts"
 import { StoreError } from "../StoreError.ts"
 import { measured } from "./PoolMetrics.ts"
@@ -114,3 +114,6 @@ export const operations = <Methods extends Record<string, Sql<unknown> | ((...ar
       ]
     })
   ) as Operations<Methods>
+
+/** A constant in the text of a statement. Unlike a parameter, it needs no cast, and Postgres plans for its value. */
+export const inline = (constant: number): Statement.Segment => Statement.literal(String(constant))

@@ -5,7 +5,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import { int2s, operations, type Sql } from "../db/Statement.ts"
+import { inline, int2s, operations, type Sql } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import * as TuningSql from "./TuningSql.ts"
 
@@ -71,7 +71,7 @@ const read = (sql: SqlClient.SqlClient, query: EngagementQuery) => {
       WITH page AS MATERIALIZED (
         SELECT at, who AS account, what AS post_id, kind FROM ${sql.literal(eachEngagement)}
         WHERE at > ${start} AND ${isIn(to)} AND NOT ${from === undefined ? sql`false` : isIn(from)}
-        ORDER BY at FETCH FIRST ${sql.literal(String(pageRows))} ROWS WITH TIES
+        ORDER BY at FETCH FIRST ${inline(pageRows)} ROWS WITH TIES
       )
       SELECT count(*)::int AS count, max(at) AS last, (
         SELECT string_agg(int4send(a.no) || int8send(e.post_id) || int4send((e.at / 60000000)::int) || int4send(e.kind * 2 + (

@@ -2,7 +2,7 @@
 CREATE FUNCTION engagement_liked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO engagements (account, post_id, kind, more_accounts, more_posts)
-  SELECT accounts[1], posts[1], 1, nullif(accounts[2:], '{}'), nullif(posts[2:], '{}') FROM (
+  SELECT accounts[1], posts[1], :engagement.like, nullif(accounts[2:], '{}'), nullif(posts[2:], '{}') FROM (
     SELECT array_agg(account) AS accounts, array_agg(post_id) AS posts FROM (
       SELECT account, post_id, (row_number() OVER () - 1) / 100 AS part FROM new_rows WHERE post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
     ) numbered GROUP BY part
@@ -16,7 +16,7 @@ CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS n
 CREATE FUNCTION engagement_liked_elsewhere() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     INSERT INTO engagements (account, post_id, kind)
-    SELECT * FROM (SELECT NEW.account, NEW.post_id, CASE WHEN NEW.active THEN 1 ELSE -1 END
+    SELECT * FROM (SELECT NEW.account, NEW.post_id, CASE WHEN NEW.active THEN :engagement.like ELSE -:engagement.like END
       WHERE is_remote(NEW.account) AND NEW.active <> coalesce(OLD.active, false)) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
   END $$;
@@ -33,7 +33,7 @@ BEGIN
   END IF;
   INSERT INTO engagements (account, post_id, kind)
   SELECT * FROM (SELECT NEW.author, coalesce(NEW.repost_of, NEW.reply_to),
-      CASE WHEN NEW.repost_of IS NULL THEN 3 ELSE 2 END * CASE WHEN NEW.deleted_at IS NULL THEN 1 ELSE -1 END
+      CASE WHEN NEW.repost_of IS NULL THEN :engagement.reply ELSE :engagement.repost END * CASE WHEN NEW.deleted_at IS NULL THEN 1 ELSE -1 END
     WHERE NEW.id >= ((date_part('epoch', now()) * 1000)::bigint - 1735862400000) << 22 OR NEW.deleted_at IS NOT NULL) AS e (account, post_id, kind)
   WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
     AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
@@ -49,7 +49,7 @@ CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW
 CREATE FUNCTION engagement_unliked() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     INSERT INTO engagements (account, post_id, kind)
-    SELECT * FROM (SELECT OLD.account, OLD.post_id, -1) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    SELECT * FROM (SELECT OLD.account, OLD.post_id, -:engagement.like) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
   END $$;
 CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();

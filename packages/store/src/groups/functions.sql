@@ -1,7 +1,7 @@
 -- Makes fronts drop their copies of an account that has become a group.
 CREATE FUNCTION group_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (NEW.account, 7, '{}', clock_timestamp());
+  INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (NEW.account, :outbox.Account, '{}', clock_timestamp());
   RETURN NULL;
 END $$;
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
@@ -10,17 +10,17 @@ CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTIO
 CREATE FUNCTION group_post_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target bigint := NEW.parts ->> 'group';
-  task smallint := CASE WHEN TG_OP = 'INSERT' THEN 0 WHEN NEW.deleted_at IS NOT NULL THEN 1 ELSE 2 END;
+  task smallint := CASE WHEN TG_OP = 'INSERT' THEN :outbox.Fanout WHEN NEW.deleted_at IS NOT NULL THEN :outbox.Removed ELSE :outbox.Edited END;
 BEGIN
   IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
-  IF is_in_private_group(NEW.visibility, NEW.parts) AND task = 1 THEN
+  IF is_in_private_group(NEW.visibility, NEW.parts) AND task = :outbox.Removed THEN
     UPDATE media SET group_id = target WHERE id IN (SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(NEW.media) m);
   ELSIF is_in_private_group(NEW.visibility, NEW.parts) THEN
     DELETE FROM post_mentions WHERE post_id = NEW.id;
     UPDATE post_tags SET visibility = NEW.visibility WHERE post_id = NEW.id AND visibility <> NEW.visibility;
   END IF;
-  IF task <> 0 THEN
-    INSERT INTO post_changes (post_id, author, kind) VALUES (NEW.id, target, CASE task WHEN 1 THEN 2 ELSE 3 END);
+  IF task <> :outbox.Fanout THEN
+    INSERT INTO post_changes (post_id, author, kind) VALUES (NEW.id, target, CASE task WHEN :outbox.Removed THEN :postChange.delete ELSE :postChange.edit END);
   END IF;
   INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
   SELECT account, task, NEW.id,
@@ -232,7 +232,7 @@ BEGIN
     ) c
     WHERE r.account = p.id AND r.private_groups <> c.total RETURNING r.account
   )
-  INSERT INTO gossip_marks (kind, key) SELECT 2, account FROM changed WHERE gossip_sends_counts()
+  INSERT INTO gossip_marks (kind, key) SELECT :gossipMark.reader, account FROM changed WHERE gossip_sends_counts()
   ORDER BY 2 ON CONFLICT DO NOTHING;
 END $$;
 
@@ -297,7 +297,7 @@ BEGIN
   WHERE group_id = place AND account = person AND kind = what AND sender = other AND withdrawn
     AND created_at > now() - interval '1 day';
   IF FOUND THEN RETURN; END IF;
-  DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what AND kind <> 17;
+  DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what AND kind <> :notification.group.post_removal;
   INSERT INTO group_events (group_id, kind, account, sender) VALUES (place, what, person, other);
 END $$;
 
@@ -309,15 +309,15 @@ BEGIN
     RETURN;
   END IF;
   DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what;
-  IF what = 14 THEN PERFORM record_group_event(place, 15, person, place); END IF;
+  IF what = :notification.group.request THEN PERFORM record_group_event(place, :notification.group.approval, person, place); END IF;
 END $$;
 
 -- Records a moderator's invitation and its end, in the group's datacenter. Joining by a link has no inviter.
 CREATE FUNCTION group_invitation_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(coalesce(NEW.group_id, OLD.group_id)) THEN RETURN NULL; END IF;
-  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(NEW.group_id, 13, NEW.account, NEW.inviter);
-  ELSE PERFORM end_group_event(OLD.group_id, 13, OLD.account);
+  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(NEW.group_id, :notification.group.invitation, NEW.account, NEW.inviter);
+  ELSE PERFORM end_group_event(OLD.group_id, :notification.group.invitation, OLD.account);
   END IF;
   RETURN NULL;
 END $$;
@@ -332,9 +332,9 @@ DECLARE
   place bigint := coalesce(NEW.target, OLD.target);
 BEGIN
   IF is_remote(place) OR NOT EXISTS (SELECT FROM groups WHERE account = place) THEN RETURN NULL; END IF;
-  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(place, 14, NEW.account, NEW.account);
+  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(place, :notification.group.request, NEW.account, NEW.account);
   ELSIF NOT EXISTS (SELECT FROM follow_requests WHERE account = OLD.account AND target = place) THEN
-    PERFORM end_group_event(place, 14, OLD.account);
+    PERFORM end_group_event(place, :notification.group.request, OLD.account);
   END IF;
   RETURN NULL;
 END $$;

@@ -26,7 +26,7 @@ BEGIN
   PERFORM FROM media WHERE id IN (dropped, added) ORDER BY id FOR UPDATE;
   DELETE FROM card_pictures WHERE picture = dropped AND post_id = NEW.id;
   INSERT INTO card_pictures SELECT added, NEW.id WHERE added IS NOT NULL ON CONFLICT DO NOTHING;
-  UPDATE media SET expires_at = NULL WHERE id = added AND state = 1 AND expires_at IS NOT NULL;
+  UPDATE media SET expires_at = NULL WHERE id = added AND state = :mediaState.stored AND expires_at IS NOT NULL;
   UPDATE media SET expires_at = now() + interval '2 days'
   WHERE id = dropped AND expires_at IS NULL AND NOT EXISTS (SELECT FROM card_pictures WHERE picture = dropped);
   DELETE FROM post_links WHERE post_id = NEW.id;

@@ -23,7 +23,7 @@ CREATE FUNCTION role_changed() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      UPDATE accounts SET admin = wanted IN ('admin', 'owner'), role = CASE WHEN wanted IN ('moderator', 'owner') THEN wanted END
      WHERE id = who AND NOT remote AND coalesce(role, CASE WHEN admin THEN 'admin' ELSE 'none' END) <> wanted;
-     INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
+     INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, :outbox.Account, '{}', clock_timestamp());
      RETURN NULL;
    END $$;
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
@@ -42,7 +42,7 @@ CREATE FUNCTION post_moderated() RETURNS trigger LANGUAGE plpgsql AS $$
      SELECT (parts ->> 'group')::bigint INTO place FROM posts WHERE id = NEW.post_id;
      IF place IS NOT NULL AND NEW.actor IS NOT NULL AND (NOT EXISTS (SELECT FROM account_roles WHERE account = NEW.actor)
          OR EXISTS (SELECT FROM group_roles WHERE group_id = place AND account = NEW.actor)) THEN
-       PERFORM record_group_event(place, 17, NEW.account, place);
+       PERFORM record_group_event(place, :notification.group.post_removal, NEW.account, place);
      ELSE
        INSERT INTO sanctions (account, kind, actor, posts, notify, mail)
        SELECT id, 'delete_statuses', NEW.actor, ARRAY[NEW.post_id], true, disabled_at IS NULL AND NOT EXISTS (
@@ -61,14 +61,14 @@ CREATE FUNCTION tell_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
      person bigint;
    BEGIN
      IF NEW.action = 'change_role' THEN
-       PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
+       PERFORM notify_about(ARRAY[NEW.account], :notification.role.change, NEW.id, NEW.account, NULL);
        PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
        RETURN NULL;
      END IF;
      FOR person IN SELECT account FROM group_roles
        WHERE group_id = NEW.account AND role = 'owner' AND account IS DISTINCT FROM NEW.actor
      LOOP
-       PERFORM notify_about(ARRAY[person], 25, NEW.id, person, NULL);
+       PERFORM notify_about(ARRAY[person], :notification.owned_group.deletion, NEW.id, person, NULL);
        PERFORM mail_about(ARRAY[person], 'group-deleted', NEW.id);
      END LOOP;
      RETURN NULL;

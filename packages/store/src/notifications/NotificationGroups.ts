@@ -5,6 +5,7 @@ import { Cache, Effect, Exit } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { type Bound, idMax } from "../db/Paging.ts"
 import type { Sql } from "../db/Statement.ts"
+import { inline } from "../db/Statement.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import {
   columnsAbout,
@@ -119,7 +120,7 @@ const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statemen
         SELECT n.id, n.from_account, n.position, n.first_id FROM (
           SELECT *, row_number() OVER so_far AS position, first_value(id) OVER so_far AS first_id
           FROM ${Ranges.read(sql, owner, withOthers, { limit: exactMax })} n WINDOW so_far AS (ROWS UNBOUNDED PRECEDING)
-        ) n WHERE n.id = reps.id OR ${sql.literal(senderAllowedForOwner)} LIMIT ${sql.literal(String(allowedMax))}
+        ) n WHERE n.id = reps.id OR ${sql.literal(senderAllowedForOwner)} LIMIT ${inline(allowedMax)}
       ) allowed
     ) newest
     ORDER BY reps.id DESC`

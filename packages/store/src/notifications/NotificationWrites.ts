@@ -7,6 +7,7 @@ import * as Notification from "@rookery/domain/notifications/Notification"
 import { Record } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
+import { inline } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { isInPrivateGroup } from "../posts/AudienceSql.ts"
@@ -55,20 +56,24 @@ export const createNotifications = (
 ): Statement.Fragment => sql`
     noticed AS (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
-      SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
+      SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = ${
+        inline(Notification.verdictOf("filter"))
+      }
       FROM (
         SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private) ORDER BY object, account
       ) c
       CROSS JOIN LATERAL (SELECT ${sql.literal(posts === undefined ? policyVerdict : verdictAbout(posts))} OFFSET 0)
         AS v (verdict)
-      WHERE (c.account <> c.from_account OR c.kind = ${sql.literal(String(notificationKind.poll))}) AND v.verdict < 2
+      WHERE (c.account <> c.from_account OR c.kind = ${inline(notificationKind.poll)}) AND v.verdict < ${
+        inline(Notification.verdictOf("drop"))
+      }
       ORDER BY c.account, v.verdict, c.kind, c.object, c.from_account
       ON CONFLICT (account, kind, object, from_account) DO UPDATE
         SET id = CASE WHEN n.withdrawn THEN n.id ELSE excluded.id END,
           created_at = CASE WHEN n.withdrawn THEN n.created_at ELSE now() END,
           arrived = CASE WHEN n.withdrawn THEN n.arrived ELSE pg_current_xact_id() END,
           dismissed = false, withdrawn = false
-        WHERE n.withdrawn OR n.kind = ${sql.literal(String(notificationKind.update))}
+        WHERE n.withdrawn OR n.kind = ${inline(notificationKind.update)}
       RETURNING n.id, n.account, n.from_account, n.filtered, n.arrived
     ), fresh_notices AS MATERIALIZED (
       SELECT * FROM noticed WHERE arrived = pg_current_xact_id()
@@ -82,7 +87,7 @@ export const createNotifications = (
 export const announceEach = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
     noticed_told AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
-      SELECT a.id, ${sql.literal(String(taskKinds.Notify))},
+      SELECT a.id, ${inline(taskKinds.Notify)},
         jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_agg(n.id::text ORDER BY n.id)), clock_timestamp()
       FROM fresh_notices n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
     )`
@@ -94,7 +99,7 @@ export const announceEach = (sql: SqlClient.SqlClient): Statement.Fragment => sq
 export const announceTogether = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
     noticed_told AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
-      SELECT 0, ${sql.literal(String(taskKinds.NotifyMany))}, jsonb_build_object('items', array_agg(
+      SELECT 0, ${inline(taskKinds.NotifyMany)}, jsonb_build_object('items', array_agg(
           concat_ws(' ', n.account, (SELECT no FROM authors WHERE account = n.account), n.id) ORDER BY n.id)),
         clock_timestamp() + ${followUpClaimMillis}::int * interval '1 millisecond'
       FROM fresh_notices n WHERE NOT n.filtered HAVING count(*) > 0 RETURNING id, payload

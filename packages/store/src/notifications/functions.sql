@@ -7,20 +7,20 @@ BEGIN
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $$;
 
--- Applies the notification policy and safety mode: 0 accepts, 1 filters, 2 drops.
+-- Applies the notification policy and safety mode, and returns the action to take.
 CREATE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean)
 RETURNS smallint LANGUAGE plpgsql STABLE AS $$
 DECLARE
   policy notification_policies;
-  result smallint := 0;
+  result smallint := :policy.accept;
   followed boolean;
 BEGIN
-  IF what = 7 AND hearer = other THEN RETURN 0; END IF;
-  IF NOT hears(hearer, other) THEN RETURN 2; END IF;
-  IF what IN (5, 6, 7) THEN RETURN 0; END IF;
+  IF what = :notification.poll AND hearer = other THEN RETURN :policy.accept; END IF;
+  IF NOT hears(hearer, other) THEN RETURN :policy.drop; END IF;
+  IF what IN (:notification.update, :notification.status, :notification.poll) THEN RETURN :policy.accept; END IF;
   IF NOT EXISTS (SELECT FROM notification_policies WHERE account = hearer)
       AND NOT EXISTS (SELECT FROM safety_modes WHERE account = hearer AND ends_at > now()) THEN
-    RETURN 0;
+    RETURN :policy.accept;
   END IF;
   SELECT * INTO policy FROM notification_policies WHERE account = hearer;
   IF EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
@@ -34,7 +34,7 @@ BEGIN
       result := policy.new_accounts;
     END IF;
   END IF;
-  IF policy.not_followers > result AND what <> 2 AND
+  IF policy.not_followers > result AND what <> :notification.follow AND
     NOT EXISTS (SELECT FROM follows WHERE follower = other AND followee = hearer AND active) THEN
     result := policy.not_followers;
   END IF;
@@ -46,9 +46,9 @@ CREATE FUNCTION limited_verdict(hearer bigint, other bigint) RETURNS smallint LA
 BEGIN
   IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
       OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
-    RETURN 0;
+    RETURN :policy.accept;
   END IF;
-  RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = hearer), 1);
+  RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = hearer), :policy.filter);
 END $$;
 
 -- Notifies people of something that is no post, with the outbox rows. Its id is stored negated.
@@ -60,23 +60,23 @@ RETURNS void LANGUAGE sql AS $$
        ON CONFLICT DO NOTHING RETURNING id, account
      )
      INSERT INTO outbox (owner, kind, payload, claimed_until)
-     SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(made.id::text)), clock_timestamp()
+     SELECT a.id, :outbox.Notify, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(made.id::text)), clock_timestamp()
      FROM made JOIN accounts a ON a.id = made.account $$;
 
 -- Whether a notification for or from the staff is still shown: its reader has the role, and its subject exists.
 CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject bigint, sender bigint)
 RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  RETURN what = 10 OR (what IN (8, 9) AND EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
+  RETURN what = :notification.moderation_warning OR (what IN (:notification.admin.report, :notification.admin.sign_up) AND EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
     AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
     AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
-    AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
+    AND (what <> :notification.admin.report OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
 END $$;
 
--- Keeps one notification for a post that mentions, quotes or rings a bell, and one for an edit.
+-- Keeps one notification for a post that mentions or quotes a subscriber, and one for an edit.
 CREATE FUNCTION merge_notification() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
-  kinds smallint[] := ARRAY[4, 11, 6]::smallint[];
+  kinds smallint[] := ARRAY[:notification.mention, :notification.quote, :notification.status]::smallint[];
   post bigint := NEW.object;
   known notifications;
   best smallint;
@@ -88,8 +88,8 @@ BEGIN
     WHERE NOT withdrawn
     ORDER BY kind <> NEW.kind LIMIT 1;
   ELSE
-    IF NEW.kind = 12 THEN SELECT quoted INTO post FROM quotes WHERE post_id = NEW.object; END IF;
-    SELECT n.* INTO known FROM unnest(ARRAY[4, 5]) k, LATERAL (
+    IF NEW.kind = :notification.quoted_update THEN SELECT quoted INTO post FROM quotes WHERE post_id = NEW.object; END IF;
+    SELECT n.* INTO known FROM unnest(ARRAY[:notification.mention, :notification.update]) k, LATERAL (
       SELECT * FROM notifications WHERE account = NEW.account AND kind = k AND object = post
         AND from_account BETWEEN NEW.from_account AND NEW.from_account ORDER BY from_account LIMIT 1) n
     WHERE NOT filtered AND (arrived = pg_current_xact_id()
@@ -115,16 +115,16 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW
-  WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
+  WHEN (new.kind = ANY (ARRAY[:notification.mention, :notification.update, :notification.status, :notification.quote, :notification.quoted_update])) EXECUTE FUNCTION merge_notification();
 
 -- If a mention or a quote is taken back, its notification stays as the next kind that it stands for.
 CREATE FUNCTION keep_merged_notification() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  IF OLD.kind = 4 AND 11 = ANY (OLD.merged)
+  IF OLD.kind = :notification.mention AND :notification.quote = ANY (OLD.merged)
       AND NOT EXISTS (SELECT FROM quotes WHERE post_id = OLD.object AND revoked) THEN
-    OLD.kind := 11;
-  ELSIF 6 = ANY (OLD.merged) THEN
-    OLD.kind := 6;
+    OLD.kind := :notification.quote;
+  ELSIF :notification.status = ANY (OLD.merged) THEN
+    OLD.kind := :notification.status;
   ELSE
     RETURN NEW;
   END IF;
@@ -139,22 +139,22 @@ CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notificati
 CREATE FUNCTION notify_of_group_event() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   people bigint[] := ARRAY[NEW.account];
-  verdict smallint := 0;
+  verdict smallint := :policy.accept;
 BEGIN
-  IF NEW.kind = 14 THEN people := ARRAY(SELECT account FROM group_roles WHERE group_id = NEW.group_id); END IF;
+  IF NEW.kind = :notification.group.request THEN people := ARRAY(SELECT account FROM group_roles WHERE group_id = NEW.group_id); END IF;
   people := ARRAY(
     SELECT p FROM unnest(people) p WHERE NOT is_remote(p) AND NOT silences_group(p, NEW.group_id) AND (
       NEW.sender = NEW.group_id OR hears(p, NEW.sender) OR NOT EXISTS (SELECT FROM authors WHERE account = NEW.sender)));
   IF people = '{}' THEN RETURN NULL; END IF;
-  IF NEW.kind = 13 AND hears(NEW.account, NEW.sender) THEN
+  IF NEW.kind = :notification.group.invitation AND hears(NEW.account, NEW.sender) THEN
     verdict := greatest(notice_verdict(NEW.account, NEW.sender, NEW.kind, false),
       (SELECT limited_verdict(NEW.account, NEW.sender) FROM restrictions WHERE account = NEW.sender AND limited));
-    IF verdict = 0 THEN verdict := newcomer_verdict(NEW.account, NEW.sender, -NEW.id); END IF;
+    IF verdict = :policy.accept THEN verdict := newcomer_verdict(NEW.account, NEW.sender, -NEW.id); END IF;
   END IF;
-  IF verdict = 0 THEN
-    PERFORM notify_about(people, NEW.kind, NEW.id, NEW.sender, CASE WHEN NEW.kind = 14 THEN
+  IF verdict = :policy.accept THEN
+    PERFORM notify_about(people, NEW.kind, NEW.id, NEW.sender, CASE WHEN NEW.kind = :notification.group.request THEN
       concat_ws('-', 'group.request', NEW.group_id, floor(extract(epoch FROM now()) / 43200)) END);
-  ELSIF verdict = 1 THEN
+  ELSIF verdict = :policy.filter THEN
     WITH held AS (
       INSERT INTO notifications (account, kind, object, from_account, filtered)
       VALUES (NEW.account, NEW.kind, -NEW.id, NEW.sender, true) ON CONFLICT DO NOTHING RETURNING account, from_account
@@ -165,21 +165,21 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW
-  WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval))
+  WHEN (NOT new.withdrawn AND new.kind >= :notification.group.invitation AND new.kind <= :notification.group.post_removal AND new.created_at > (now() - '7 days'::interval))
   EXECUTE FUNCTION notify_of_group_event();
 
 -- Whether a notification about a group or a decided report is still shown. Only those who can decide a request see it.
 CREATE FUNCTION shows_own_notification(hearer bigint, what smallint, subject bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  IF what = 18 THEN
+  IF what = :notification.report.decision THEN
     RETURN EXISTS (SELECT FROM reports WHERE id = subject AND resolved_at IS NOT NULL)
       OR EXISTS (SELECT FROM group_reports WHERE report = subject AND resolved);
   END IF;
-  RETURN what < 18 AND EXISTS (
+  RETURN what < :notification.report.decision AND EXISTS (
     SELECT FROM group_events e JOIN authors g ON g.account = e.group_id AND NOT g.disabled
     WHERE e.id = subject AND NOT e.withdrawn AND NOT silences_group(hearer, e.group_id)
       AND (e.sender = e.group_id OR hears(hearer, e.sender))
-      AND (e.kind <> 14 OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = hearer)
+      AND (e.kind <> :notification.group.request OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = hearer)
         AND EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = e.group_id AND active)));
 END $$;
 
@@ -195,18 +195,18 @@ DECLARE
 BEGIN
   WITH renewed AS (
     UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false,
-      merged = CASE WHEN n.kind = 6 OR 6 = ANY (n.merged) THEN n.merged ELSE n.merged || 6::smallint END
-    WHERE n.account = ANY (people) AND n.kind IN (4, 6, 11) AND n.object = m.post_id AND n.from_account = m.author
+      merged = CASE WHEN n.kind = :notification.status OR :notification.status = ANY (n.merged) THEN n.merged ELSE n.merged || :notification.status::smallint END
+    WHERE n.account = ANY (people) AND n.kind IN (:notification.mention, :notification.status, :notification.quote) AND n.object = m.post_id AND n.from_account = m.author
       AND NOT n.withdrawn AND NOT n.filtered
     RETURNING n.id, n.account
   ), made AS (
     INSERT INTO notifications (account, kind, object, from_account)
-    SELECT person, 6, m.post_id, m.author FROM unnest(people) person
+    SELECT person, :notification.status, m.post_id, m.author FROM unnest(people) person
     WHERE person NOT IN (SELECT account FROM renewed) ORDER BY person
     ON CONFLICT DO NOTHING RETURNING id, account
   )
   INSERT INTO outbox (owner, kind, payload, claimed_until)
-  SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
+  SELECT a.id, :outbox.Notify, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
   FROM (TABLE renewed UNION ALL TABLE made) n JOIN accounts a ON a.id = n.account;
 END $$;
 
@@ -223,7 +223,7 @@ END $$;
 CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW
   WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();
 
--- Notifies the subscribers (6), reposters (5) or quoters (12) of a post, or queues a fan-out if the transaction has no room
+-- Notifies the subscribers, reposters or quoters of a post, by the kind, or queues a fan-out if the transaction has no room
 -- for them all. Another edit starts its fan-out again. Returns whether it wrote outbox rows.
 CREATE FUNCTION notify_audience(what integer, post bigint, sender bigint, of_group bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
@@ -233,8 +233,8 @@ DECLARE
   must_wait boolean := cardinality(part.places) > room;
 BEGIN
   IF part.places IS NULL THEN RETURN false; END IF;
-  IF what <> 6 AND NOT must_wait THEN
-    must_wait := EXISTS (SELECT FROM notification_fanouts WHERE post_id = post AND kind IN (5, what));
+  IF what <> :notification.status AND NOT must_wait THEN
+    must_wait := EXISTS (SELECT FROM notification_fanouts WHERE post_id = post AND kind IN (:notification.update, what));
   END IF;
   IF must_wait THEN
     INSERT INTO notification_fanouts VALUES (post, what, sender, of_group, part.places[1])
@@ -243,7 +243,7 @@ BEGIN
   END IF;
   PERFORM set_config('rookery.audience_room', (room - cardinality(part.places))::text, true);
   INSERT INTO outbox (owner, kind, payload, claimed_until)
-  SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
+  SELECT n.account, :outbox.Notify, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
   FROM notify_slice(work, part.people, part.objects) n
   CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
   RETURN FOUND;
@@ -253,12 +253,12 @@ END $$;
 CREATE FUNCTION audience_slice(work notification_fanouts, size integer, OUT places bigint[], OUT people bigint[], OUT objects bigint[])
 RETURNS record LANGUAGE plpgsql STABLE SET enable_sort TO 'off' SET jit TO 'off' AS $$
 BEGIN
-  IF work.kind = 6 THEN
+  IF work.kind = :notification.status THEN
     SELECT array_agg(follower_no), array_agg(follower), array_agg(work.post_id) INTO places, people, objects FROM (
       SELECT follower_no, follower FROM follows
       WHERE followee = coalesce(work.group_id, work.author) AND active AND notify AND follower_no <= work.next_place
       ORDER BY follower_no DESC LIMIT size) f;
-  ELSIF work.kind = 5 THEN
+  ELSIF work.kind = :notification.update THEN
     SELECT array_agg(wrapper), array_agg(account), array_agg(work.post_id) INTO places, people, objects FROM (
       SELECT wrapper, account FROM reposts WHERE post_id = work.post_id AND wrapper <= work.next_place
       ORDER BY wrapper DESC LIMIT size) r;
@@ -286,10 +286,10 @@ BEGIN
   RETURN QUERY INSERT INTO notifications AS n (account, kind, object, from_account)
   SELECT c.account, work.kind, c.object, work.author FROM unnest(people, objects) AS c (account, object)
   WHERE hears(c.account, work.author) AND silences_group(c.account, work.group_id) IS NOT TRUE
-    AND (work.kind = 6 OR NOT keeps_out(c.account, work.author))
+    AND (work.kind = :notification.status OR NOT keeps_out(c.account, work.author))
   ORDER BY c.account, c.object
   ON CONFLICT (account, kind, object, from_account) DO UPDATE
-    SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false WHERE n.kind <> 6
+    SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false WHERE n.kind <> :notification.status
   RETURNING n.*;
 END $$;
 
@@ -301,8 +301,8 @@ DECLARE
   part record;
 BEGIN
   WHILE room > 0 LOOP
-    SELECT * INTO work FROM notification_fanouts f WHERE kind <> 12
-      OR NOT EXISTS (SELECT FROM notification_fanouts WHERE post_id = f.post_id AND kind = 5 OFFSET 0)
+    SELECT * INTO work FROM notification_fanouts f WHERE kind <> :notification.quoted_update
+      OR NOT EXISTS (SELECT FROM notification_fanouts WHERE post_id = f.post_id AND kind = :notification.update OFFSET 0)
     ORDER BY turn LIMIT 1 FOR UPDATE SKIP LOCKED;
     EXIT WHEN NOT FOUND;
     SELECT s.* INTO part FROM post_by_id(work.post_id) p, audience_slice(work, room + 1) s WHERE p.deleted_at IS NULL;
@@ -337,8 +337,8 @@ DECLARE
   is_in_crowd boolean := false;
   is_held boolean;
 BEGIN
-  IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN 0; END IF;
-  IF knows_newcomer(hearer, other) THEN RETURN 0; END IF;
+  IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN :policy.accept; END IF;
+  IF knows_newcomer(hearer, other) THEN RETURN :policy.accept; END IF;
   SELECT held INTO is_held FROM newcomer_mentions WHERE sender = other AND recipient = hearer AND post_id = post;
   IF FOUND THEN RETURN is_held::int; END IF;
 
@@ -381,25 +381,25 @@ BEGIN
       AND mentions @> jsonb_build_array(jsonb_build_object('id', reader::text)));
 END $$;
 
--- The verdict about a mention, a quote or a message. A message enters its conversation only with 0, and keeps the verdict
+-- The verdict about a mention, a quote or a message. A message enters its conversation only if accepted, and keeps the verdict
 -- of its notification when replication applies it again.
 CREATE FUNCTION mention_verdict(hearer bigint, other bigint, post bigint, thread bigint, private boolean)
 RETURNS smallint LANGUAGE plpgsql AS $$
 DECLARE
-  result smallint := notice_verdict(hearer, other, 4::smallint, private);
+  result smallint := notice_verdict(hearer, other, :notification.mention::smallint, private);
   was_held boolean;
 BEGIN
-  IF result = 2 AND NOT (private AND hears(hearer, other)) THEN RETURN 2; END IF;
+  IF result = :policy.drop AND NOT (private AND hears(hearer, other)) THEN RETURN :policy.drop; END IF;
   IF EXISTS (SELECT FROM restrictions WHERE account = other AND limited) THEN
     result := greatest(result, limited_verdict(hearer, other));
   END IF;
   IF private THEN
-    SELECT filtered INTO was_held FROM notifications WHERE account = hearer AND kind = 4 AND object = post
+    SELECT filtered INTO was_held FROM notifications WHERE account = hearer AND kind = :notification.mention AND object = post
       AND from_account BETWEEN other AND other ORDER BY from_account LIMIT 1;
     IF FOUND THEN RETURN was_held::int; END IF;
   END IF;
-  IF result = 0 THEN result := newcomer_verdict(hearer, other, post, private); END IF;
-  IF result = 0 OR NOT private THEN RETURN result; END IF;
+  IF result = :policy.accept THEN result := newcomer_verdict(hearer, other, post, private); END IF;
+  IF result = :policy.accept OR NOT private THEN RETURN result; END IF;
   IF EXISTS (SELECT FROM account_roles WHERE account = other) AND NOT EXISTS (SELECT FROM groups WHERE account = hearer)
       OR has_messaged(hearer, other, thread) THEN
     RETURN keeps_out(hearer, other)::int;

@@ -3,7 +3,7 @@ CREATE FUNCTION insert_fanouts(ids bigint[], reached bytea[], free_at timestampt
 RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO outbox (owner, kind, post_id, payload, progress, claimed_until, created_at)
-  SELECT p.author, 0, p.id,
+  SELECT p.author, :outbox.Fanout, p.id,
     jsonb_build_object('replyTo', p.reply_to::text, 'repostOf', p.repost_of::text, 'visibility', p.visibility),
     coalesce(reached[array_position(ids, p.id)], ''), free_at, since
   FROM posts p WHERE p.id = ANY(ids) ORDER BY p.id;
@@ -18,5 +18,5 @@ BEGIN
   RETURN NEW;
 END $$;
 CREATE TRIGGER split_fanouts BEFORE UPDATE OF claimed_until ON outbox FOR EACH ROW
-  WHEN (old.kind = 0 AND (old.payload -> 'more') IS NOT NULL AND (new.attempts <> old.attempts OR new.claimed_until <= clock_timestamp()))
+  WHEN (old.kind = :outbox.Fanout AND (old.payload -> 'more') IS NOT NULL AND (new.attempts <> old.attempts OR new.claimed_until <= clock_timestamp()))
   EXECUTE FUNCTION split_fanouts();

@@ -1,6 +1,6 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
-import { numberOf } from "@rookery/domain/notifications/Notification"
+import { numberOf, verdictOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import * as NameSql from "../accounts/NameSql.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
@@ -77,7 +77,7 @@ const mentionOfRecipient = uniqueLookup("notifications", {
 export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
   WHEN ${hasRow(`${followOfAuthor} f`, "f.active")}
     THEN hears(who.account, t.author) AND NOT ${hasRow(`${mentionOfRecipient} k`, "k.discarded")}
-  ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = 0 END`
+  ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = ${verdictOf("accept")} END`
 
 /**
  * CTEs that add direct posts to the conversations of the participants `who.account` for whom `receives` holds. The

@@ -30,7 +30,7 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW
-  WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
+  WHEN (new.kind = :outbox.Notify) EXECUTE FUNCTION queue_push_messages();
 
 -- Queues the notifications of a batch of likes.
 CREATE FUNCTION queue_push_of_many() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -43,7 +43,7 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW
-  WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
+  WHEN (new.kind = :outbox.NotifyMany) EXECUTE FUNCTION queue_push_of_many();
 
 -- Ends the subscription of a revoked or deleted token.
 CREATE FUNCTION end_push_subscription() RETURNS trigger LANGUAGE plpgsql AS $$

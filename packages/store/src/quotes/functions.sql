@@ -7,20 +7,20 @@ BEGIN
   IF change <> 0 THEN
     INSERT INTO quote_counts AS c VALUES (target, change) ON CONFLICT (post_id) DO UPDATE SET quotes = c.quotes + change;
     INSERT INTO outbox (owner, kind, payload, claimed_until)
-    SELECT author, 7, jsonb_build_object('posts', jsonb_build_array(id::text)), clock_timestamp()
+    SELECT author, :outbox.Account, jsonb_build_object('posts', jsonb_build_array(id::text)), clock_timestamp()
     FROM posts WHERE id = target AND deleted_at IS NULL;
   END IF;
   IF TG_OP = 'INSERT' THEN PERFORM notify_of_quotes(ARRAY[NEW.post_id]); END IF;
   IF NEW.revoked AND OLD.revoked IS NOT TRUE THEN
     UPDATE notifications n SET dismissed = true, withdrawn = true FROM posts o
-    WHERE o.id = target AND n.account = o.author AND n.kind = 11 AND n.object = NEW.post_id;
+    WHERE o.id = target AND n.account = o.author AND n.kind = :notification.quote AND n.object = NEW.post_id;
     WITH quoting AS (
       SELECT id, author, visibility FROM posts WHERE id = NEW.post_id AND deleted_at IS NULL
     ), logged AS (
-      INSERT INTO post_changes (post_id, author, kind) SELECT id, author, 3 FROM quoting
+      INSERT INTO post_changes (post_id, author, kind) SELECT id, author, :postChange.edit FROM quoting
     )
     INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-    SELECT author, 2, id, jsonb_build_object('visibility', visibility), clock_timestamp() FROM quoting;
+    SELECT author, :outbox.Edited, id, jsonb_build_object('visibility', visibility), clock_timestamp() FROM quoting;
   END IF;
   RETURN NULL;
 END $$;
@@ -35,14 +35,14 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
-  WHEN (((old.parts -> 'quote') IS NOT NULL OR old.content = 1) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL)
+  WHEN (((old.parts -> 'quote') IS NOT NULL OR old.content = :textLocation.remote) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL)
   EXECUTE FUNCTION quote_deleted();
 
 -- Notifies the quoted people who may see these quoting posts.
 CREATE FUNCTION notify_of_quotes(ids bigint[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
-  PERFORM quote_notify_each(11, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)), array_agg(o.author), array_agg(q.post_id))
+  PERFORM quote_notify_each(:notification.quote, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)), array_agg(o.author), array_agg(q.post_id))
   FROM quotes q
   CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
   CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
@@ -57,7 +57,7 @@ END $$;
 CREATE FUNCTION quoted_edited() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF current_setting('rookery.holds_notifications', true) = 'on' THEN RETURN NULL; END IF;
-  PERFORM notify_audience(12, NEW.id, NEW.author, NULL);
+  PERFORM notify_audience(:notification.quoted_update, NEW.id, NEW.author, NULL);
   RETURN NULL;
 END $$;
 CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW
@@ -69,16 +69,16 @@ RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   WITH noticed AS (
     INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
-    SELECT c.account, what, c.object, c.other, v.verdict = 1
+    SELECT c.account, what, c.object, c.other, v.verdict = :policy.filter
     FROM unnest(hearers, objects, others, privates) AS c (account, object, other, private)
-    CROSS JOIN LATERAL (SELECT CASE what WHEN 11 THEN mention_verdict(c.account, c.other, c.object, NULL, c.private)
-      ELSE notice_verdict(c.account, c.other, 5::smallint, c.private) END OFFSET 0) AS v (verdict)
-    WHERE v.verdict < 2 AND (what = 12
+    CROSS JOIN LATERAL (SELECT CASE what WHEN :notification.quote THEN mention_verdict(c.account, c.other, c.object, NULL, c.private)
+      ELSE notice_verdict(c.account, c.other, :notification.update::smallint, c.private) END OFFSET 0) AS v (verdict)
+    WHERE v.verdict < :policy.drop AND (what = :notification.quoted_update
       OR silences_group(c.account, (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = c.object LIMIT 1)) IS NOT TRUE)
     ORDER BY c.account, c.object
     ON CONFLICT (account, kind, object, from_account) DO UPDATE
       SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
-      WHERE n.kind = 12
+      WHERE n.kind = :notification.quoted_update
     RETURNING n.id, n.account, n.from_account, n.filtered
   ), requested AS (
     INSERT INTO notification_requests (account, from_account)
@@ -86,7 +86,7 @@ BEGIN
     ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
   )
   INSERT INTO outbox (owner, kind, payload, claimed_until)
-  SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
+  SELECT n.account, :outbox.Notify, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
   FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM noticed WHERE NOT filtered GROUP BY account) n
   CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
 END $$;
@@ -99,7 +99,7 @@ BEGIN
     ON CONFLICT (post_id) DO UPDATE SET quotes = c.quotes + excluded.quotes RETURNING post_id
   )
   INSERT INTO outbox (owner, kind, payload, claimed_until)
-  SELECT min(p.author), 7, jsonb_build_object('posts', jsonb_agg(post_id::text)), clock_timestamp()
+  SELECT min(p.author), :outbox.Account, jsonb_build_object('posts', jsonb_agg(post_id::text)), clock_timestamp()
   FROM counted CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = post_id AND deleted_at IS NULL LIMIT 1) p
   HAVING count(*) > 0;
   IF current_setting('rookery.holds_notifications', true) = 'on' THEN RETURN NULL; END IF;

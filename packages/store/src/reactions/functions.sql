@@ -32,7 +32,7 @@ BEGIN
       WHERE is_remote(NEW.post_id) AND account = NEW.account AND post_id = NEW.post_id RETURNING r
     )
     INSERT INTO gossip_outbox (destination, kind, key, payload)
-    SELECT home_of(NEW.post_id), 8, NEW.account, gossip_like(r) FROM changed WHERE home_of(NEW.post_id) IS NOT NULL;
+    SELECT home_of(NEW.post_id), :gossip.Like, NEW.account, gossip_like(r) FROM changed WHERE home_of(NEW.post_id) IS NOT NULL;
     PERFORM queue_webhooks('favourite.updated', false, NEW.account, NEW.post_id)
     WHERE current_setting('rookery.importing', true) IS DISTINCT FROM 'on';
   END IF;

@@ -3,7 +3,7 @@
  * delivered before it was noticed, and vouching releases held posts.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { numberOf } from "@rookery/domain/notifications/Notification"
+import { numberOf, verdictOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"
@@ -44,8 +44,8 @@ const holdSlice = (sql: SqlClient.SqlClient, limit: number): Sql<boolean> =>
 /** No block, policy or safety mode stands against the notification `n` now. */
 const isWelcome = `notice_verdict(n.account, n.from_account, n.kind, ${
   hasRow("post_by_id(n.object) p", isMessage("p"))
-}) = 0
-  AND (NOT ${isLimited("n.from_account")} OR limited_verdict(n.account, n.from_account) = 0)`
+}) = ${verdictOf("accept")}
+  AND (NOT ${isLimited("n.from_account")} OR limited_verdict(n.account, n.from_account) = ${verdictOf("accept")})`
 
 /** Returns whether a release was queued. */
 const releaseSlice = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, limit: number) {

@@ -67,7 +67,7 @@ CREATE FUNCTION sign_up_completed() RETURNS trigger LANGUAGE plpgsql AS $$
     IF FOUND THEN UPDATE authors SET disabled = false WHERE account = NEW.account; END IF;
     IF NOT is_remote(NEW.account) THEN
       INSERT INTO outbox (owner, kind, payload, claimed_until)
-      VALUES (NEW.account, 7, jsonb_build_object('accounts', jsonb_build_array(NEW.account::text)), clock_timestamp());
+      VALUES (NEW.account, :outbox.Account, jsonb_build_object('accounts', jsonb_build_array(NEW.account::text)), clock_timestamp());
     END IF;
     RETURN NULL;
   END $$;
@@ -77,7 +77,7 @@ CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW
 -- Notifies the staff of a new account, in one group for each 12 hours.
 CREATE FUNCTION notify_of_sign_up() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
-     PERFORM notify_about(staff_except(ARRAY[NEW.account]), 9, NEW.account, NEW.account,
+     PERFORM notify_about(staff_except(ARRAY[NEW.account]), :notification.admin.sign_up, NEW.account, NEW.account,
        'admin.sign_up-' || floor(extract(epoch FROM now()) / 43200));
      RETURN NULL;
    END $$;

@@ -175,10 +175,10 @@ END $$;
 CREATE FUNCTION webhook_notified() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM queue_webhooks('notification.created', true, n.person, n.id) FROM (
-    SELECT owner, one::bigint FROM added, jsonb_array_elements_text(payload -> 'ids') one WHERE kind = 5
+    SELECT owner, one::bigint FROM added, jsonb_array_elements_text(payload -> 'ids') one WHERE kind = :outbox.Notify
     UNION ALL
     SELECT split_part(one, ' ', 1)::bigint, split_part(one, ' ', 3)::bigint
-    FROM added, jsonb_array_elements_text(payload -> 'items') one WHERE kind = 9
+    FROM added, jsonb_array_elements_text(payload -> 'items') one WHERE kind = :outbox.NotifyMany
   ) n (person, id) WHERE EXISTS (SELECT FROM app_accounts WHERE account = n.person OFFSET 0);
   RETURN NULL;
 END $$;

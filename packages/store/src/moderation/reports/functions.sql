@@ -6,7 +6,7 @@ CREATE FUNCTION notify_of_report() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      sender bigint := coalesce(NEW.reporter, NEW.target);
    BEGIN
-     PERFORM notify_about(staff_except(ARRAY[NEW.target, sender]), 8, NEW.id, sender, NULL);
+     PERFORM notify_about(staff_except(ARRAY[NEW.target, sender]), :notification.admin.report, NEW.id, sender, NULL);
      RETURN NULL;
    END $$;
 CREATE TRIGGER notify_of_report AFTER INSERT ON reports FOR EACH ROW
@@ -28,7 +28,7 @@ CREATE FUNCTION keyword_restart() RETURNS void LANGUAGE sql AS $$
 -- Notifies the reporter, once for the staff and the group's moderators. Argument: the column with the report's id.
 CREATE FUNCTION notify_of_decision() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  PERFORM notify_about(ARRAY[reporter], 18, id, reporter, NULL) FROM reports
+  PERFORM notify_about(ARRAY[reporter], :notification.report.decision, id, reporter, NULL) FROM reports
   WHERE id = (to_jsonb(NEW) ->> TG_ARGV[0])::bigint AND reporter IS NOT NULL AND resolved_by IS DISTINCT FROM reporter;
   RETURN NULL;
 END $$;

@@ -25,7 +25,7 @@ BEGIN
   END IF;
   IF (was.sensitized, was.limited, was.frozen, was.suspended_at IS NULL)
       <> (due.sensitized, due.limited, due.frozen, due.suspended_at IS NULL) THEN
-    INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
+    INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, :outbox.Account, '{}', clock_timestamp());
   END IF;
 END $$;
 
@@ -46,7 +46,7 @@ CREATE FUNCTION sanction_imposed() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      people bigint[] := people_behind(NEW.account);
    BEGIN
-     PERFORM notify_about(people, 10, NEW.id, NEW.account, NULL);
+     PERFORM notify_about(people, :notification.moderation_warning, NEW.id, NEW.account, NULL);
      IF NEW.mail THEN
        PERFORM mail_about(people, CASE NEW.kind WHEN 'delete_statuses' THEN 'post-deleted' ELSE 'sanction' END, NEW.id);
      END IF;
@@ -97,7 +97,7 @@ CREATE FUNCTION sanction_lifted() RETURNS trigger LANGUAGE plpgsql AS $$
        SELECT id FROM sanctions WHERE account = NEW.account AND kind = NEW.kind AND lifted_at = NEW.lifted_at);
    BEGIN
      IF NEW.id < ANY (together) THEN RETURN NULL; END IF;
-     PERFORM notify_about(people, 23, NEW.id, NEW.account, NULL);
+     PERFORM notify_about(people, :notification.sanction.lift, NEW.id, NEW.account, NULL);
      IF NEW.mail OR EXISTS (SELECT FROM appeals WHERE sanction = ANY (together)) OR NEW.kind IN ('disable', 'suspend')
          AND NOT EXISTS (SELECT FROM account_batches WHERE id = NEW.batch AND action = 'undo') THEN
        PERFORM mail_about(people, 'sanction-lifted', NEW.id);
@@ -123,7 +123,7 @@ CREATE FUNCTION appeal_arrived() RETURNS trigger LANGUAGE plpgsql AS $$
        SELECT r.account FROM account_roles r LEFT JOIN account_roles own ON own.account = sender
        WHERE r.account = ANY (staff_except(ARRAY[sender]))
          AND (own.role IS NULL OR array_position(ranks, r.role) >= greatest(array_position(ranks, own.role), 2)));
-     PERFORM notify_about(people, 21, appealed, sender, NULL);
+     PERFORM notify_about(people, :notification.admin.appeal, appealed, sender, NULL);
      IF NOT EXISTS (
        SELECT FROM appeals p JOIN sanctions s ON s.id = p.sanction
        WHERE p.state = 'pending' AND s.lifted_at IS NULL AND p.sanction <> appealed AND p.created_at > now() - interval '1 day'
@@ -139,7 +139,7 @@ CREATE TRIGGER appeal_arrived AFTER INSERT ON sanctions FOR EACH ROW
 -- Tells the person. An approval is told by the lifting of its sanction.
 CREATE FUNCTION appeal_rejected() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
-     PERFORM notify_about(ARRAY[account], 22, id, account, NULL), mail_about(ARRAY[account], 'sanction', id)
+     PERFORM notify_about(ARRAY[account], :notification.appeal.rejection, id, account, NULL), mail_about(ARRAY[account], 'sanction', id)
      FROM sanctions WHERE id = NEW.sanction;
      RETURN NULL;
    END $$;
