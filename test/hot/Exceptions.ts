@@ -14,7 +14,7 @@ const allow = (why: string, rowsMax: number, ...parts: ReadonlyArray<string>): E
 const bounded = [
   allow("a thread without a page size", readMax + 1, "/context: ", "AS branch"),
   allow("its next pages", readMax + 1, "/context?page_size=4096", "AS branch"),
-  allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = reps.key)"),
+  allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = group_heads.key)"),
   allow("a runner loads the recent post ids in pages", 10_000, "AS generation", "AS floor FROM"),
   allow("a change names up to 5,000 notified people", 5_000, "notifications_of_sender"),
   allow("an edit looks up which of them have filters", 5_000, "unnest(people) p WHERE EXISTS", "on filters"),

@@ -242,7 +242,7 @@ const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicated
       FROM unnest(${ids}, ${times}) AS i (id, at)
       WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} AND p.deleted_at IS NULL
       RETURNING p.id, p.author, p.repost_of, p.visibility
-    ), unwrapped AS (
+    ), reposts_deleted AS (
       DELETE FROM reposts r USING changed
       WHERE r.account = changed.author AND r.post_id = changed.repost_of AND r.wrapper = changed.id
     ), unmentioned AS (

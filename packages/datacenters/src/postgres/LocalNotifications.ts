@@ -79,7 +79,7 @@ export const ofLikes = (
     sql<{ id: bigint; payload: ManyPayload }>`
       WITH i AS MATERIALIZED (SELECT * FROM unnest(${likers}, ${posts}) AS l (account, post_id)),
         ${createNotifications(sql, favourites(sql))}, ${announceTogether(sql)}
-      SELECT id, payload FROM noticed_told`,
+      SELECT id, payload FROM notifications_queued`,
     ([row]) => row && { outboxId: row.id, notifications: announcedOf(row.payload) }
   )
 }

@@ -17,7 +17,7 @@ export const rowsOfInput = (arrived: string = "pg_current_xact_id()"): string =>
     SELECT i.id, i.author, a.no, i.visibility, i.sensitive, i.version, i.reply_to, i.reply_to_author, i.repost_of,
       i.conversation, ${editedAt}, i.mentions::jsonb, ${media}, 1, i.parts, ${arrived}
     FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
-  ), wrapping AS (
+  ), reposts_saved AS (
     INSERT INTO reposts AS r (account, post_id, wrapper, private)
     SELECT author, repost_of, max(id), NOT bool_or(${isOpen()}) FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
     ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)

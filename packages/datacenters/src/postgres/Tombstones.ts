@@ -34,7 +34,7 @@ export const makeSweep = (sql: SqlClient.SqlClient, tombstoneMillis: number, row
         DELETE FROM post_mentions m USING old WHERE m.post_id = old.id
       ), uncounted AS (
         DELETE FROM post_counts_elsewhere e USING old WHERE e.post_id = old.id
-      ), unsummed AS (
+      ), counts_deleted AS (
         DELETE FROM post_counts c USING old WHERE c.post_id = old.id
       ), liked AS (
         DELETE FROM liked_replies l USING old WHERE l.post_id = old.id

@@ -28,28 +28,28 @@ $$;
 
 -- Records and sends a local followee's answer. For one version of a follow, the verdict only rises. An answer that ends
 -- access, or admits somebody to a group, also goes into access_changes, unless one of the accounts is being deleted.
-CREATE FUNCTION gossip_answered(f bigint, e bigint, said smallint) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION gossip_answered(f bigint, e bigint, new_verdict smallint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   r remote_follows;
   had_access boolean;
 BEGIN
   SELECT * INTO r FROM remote_follows
-  WHERE follower = f AND followee = e AND active AND (answer_version, verdict) < (version, said) FOR NO KEY UPDATE;
+  WHERE follower = f AND followee = e AND active AND (answer_version, verdict) < (version, new_verdict) FOR NO KEY UPDATE;
   IF NOT FOUND THEN RETURN; END IF;
   had_access := gossip_verdict(r) = :followVerdict.accepted OR (gossip_verdict(r) = 0 AND NOT r.asked);
-  UPDATE remote_follows SET answer_version = version, verdict = said WHERE follower = f AND followee = e RETURNING * INTO r;
+  UPDATE remote_follows SET answer_version = version, verdict = new_verdict WHERE follower = f AND followee = e RETURNING * INTO r;
   PERFORM gossip_put(home_of(f), :gossip.Answer::smallint, e, gossip_answer(r));
-  IF had_access = (said = :followVerdict.accepted) THEN RETURN; END IF;
-  IF said = :followVerdict.accepted AND NOT EXISTS (SELECT FROM groups WHERE account = e) THEN RETURN; END IF;
+  IF had_access = (new_verdict = :followVerdict.accepted) THEN RETURN; END IF;
+  IF new_verdict = :followVerdict.accepted AND NOT EXISTS (SELECT FROM groups WHERE account = e) THEN RETURN; END IF;
   IF EXISTS (SELECT FROM accounts WHERE id = e AND disabled_at IS NULL) AND EXISTS (SELECT FROM accounts WHERE id = f AND NOT gone) THEN
-    INSERT INTO access_changes (kind, account, target, version, verdict) VALUES (:gossip.Answer, e, f, r.version, said);
+    INSERT INTO access_changes (kind, account, target, version, verdict) VALUES (:gossip.Answer, e, f, r.version, new_verdict);
   END IF;
 END $$;
 
 -- Answers a remote person's follow by the followee's lock, blocks and suspension.
 CREATE FUNCTION gossip_decide(f bigint, e bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
-  said smallint;
+  new_verdict smallint;
   invited boolean;
 BEGIN
   IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
@@ -65,9 +65,10 @@ BEGIN
   SELECT CASE
     WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN :followVerdict.removed
     WHEN invited THEN :followVerdict.accepted
-    WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited) THEN :followVerdict.pending ELSE :followVerdict.accepted END INTO said
+    WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited)
+      THEN :followVerdict.pending ELSE :followVerdict.accepted END INTO new_verdict
   FROM accounts a WHERE a.id = e;
-  PERFORM gossip_answered(f, e, coalesce(said, :followVerdict.removed)::smallint);
+  PERFORM gossip_answered(f, e, coalesce(new_verdict, :followVerdict.removed)::smallint);
 END $$;
 
 -- Sends a follow between two datacenters that began or ended here.
@@ -112,8 +113,8 @@ END $$;
 CREATE FUNCTION gossip_settle(f bigint, e bigint) RETURNS integer LANGUAGE plpgsql AS $$
 DECLARE
   r remote_follows; v smallint; done integer := 0; visible boolean; pending boolean; needs_approval boolean;
-  stood boolean := EXISTS (SELECT FROM follows WHERE follower = f AND followee = e AND active);
-  waited boolean := EXISTS (SELECT FROM follow_requests WHERE account = f AND target = e);
+  was_following boolean := EXISTS (SELECT FROM follows WHERE follower = f AND followee = e AND active);
+  was_pending boolean := EXISTS (SELECT FROM follow_requests WHERE account = f AND target = e);
   blocked boolean := EXISTS (SELECT FROM blocks WHERE (account = f AND target = e) OR (account = e AND target = f));
 BEGIN
   IF is_remote(f) THEN PERFORM gossip_decide(f, e); END IF;
@@ -127,16 +128,16 @@ BEGIN
   END IF;
   visible := r.active AND NOT blocked AND (v = :followVerdict.accepted OR (v = 0 AND NOT needs_approval AND NOT is_remote(f)));
   pending := r.active AND NOT blocked AND NOT visible AND v < :followVerdict.removed AND (v = :followVerdict.pending OR needs_approval);
-  IF visible <> stood THEN
+  IF visible <> was_following THEN
     IF is_remote(f) THEN PERFORM gossip_far_edge(f, e, visible); ELSE PERFORM gossip_own_edge(f, e, visible); END IF;
     done := done + CASE WHEN visible THEN :followChange.began ELSE :followChange.ended END;
   END IF;
-  IF pending AND NOT waited THEN
+  IF pending AND NOT was_pending THEN
     INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify, languages)
     SELECT f, e, a.no, b.no, coalesce(x.reblogs, true), coalesce(x.notify, false), x.languages
     FROM accounts a JOIN accounts b ON b.id = e LEFT JOIN follows x ON x.follower = f AND x.followee = e WHERE a.id = f;
     done := done + :followChange.asked;
-  ELSIF waited AND NOT pending THEN
+  ELSIF was_pending AND NOT pending THEN
     DELETE FROM follow_requests WHERE account = f AND target = e;
     done := done + :followChange.unasked;
   END IF;
@@ -147,7 +148,7 @@ END $$;
 CREATE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   step integer := CASE WHEN visible THEN 1 ELSE -1 END;
-  edge follows; set_version bigint; place bigint;
+  edge follows; set_version bigint; edge_number bigint;
 BEGIN
   INSERT INTO follows AS x (follower, followee, follower_no, followee_no, follower_shard, active, reblogs, notify, languages)
   SELECT f, e, a.no, b.no, a.shard, visible, coalesce(q.reblogs, true), coalesce(q.notify, false), q.languages
@@ -157,11 +158,11 @@ BEGIN
   UPDATE readers SET follow_version = follow_version + 1, following = following + step WHERE account = f
   RETURNING follow_version INTO set_version;
   UPDATE authors SET edge_sequence = edge_sequence + 1, followers = followers + step WHERE account = e
-  RETURNING edge_sequence INTO place;
+  RETURNING edge_sequence INTO edge_number;
   INSERT INTO gossip_marks (kind, key) VALUES (:gossipMark.reader, f) ON CONFLICT DO NOTHING;
   INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (f, :outbox.Edge, jsonb_build_object(
     'follower', f::text, 'followerNo', edge.follower_no, 'followerShard', edge.follower_shard, 'followee', e::text,
-    'followeeNo', edge.followee_no, 'active', visible, 'version', edge.version, 'sequence', place,
+    'followeeNo', edge.followee_no, 'active', visible, 'version', edge.version, 'sequence', edge_number,
     'followVersion', set_version), clock_timestamp());
   PERFORM gossip_tell_window(f, e, false);
 END $$;

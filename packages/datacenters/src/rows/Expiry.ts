@@ -63,7 +63,7 @@ const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql<{ i
       DELETE FROM posts p WHERE p.id = ANY(${int8s(ids)}) AND ${
         sql.literal(isExpendable)
       } RETURNING p.id, p.author, p.repost_of, p.mentions
-    ), unwrapped AS (
+    ), reposts_deleted AS (
       DELETE FROM reposts r USING gone WHERE r.account = gone.author AND r.post_id = gone.repost_of AND r.wrapper = gone.id
     ), unmentioned AS (
       DELETE FROM private_mentions d USING gone, jsonb_array_elements(gone.mentions) m

@@ -72,7 +72,9 @@ export const ownKinds: ReadonlyArray<OwnKind> = kindsWith("isOwn")
 export const isOwn = (kind: string): kind is OwnKind => (ownKinds as ReadonlyArray<string>).includes(kind)
 
 /** What happens in a group. */
-export const groupKinds = kindsWith("entity").filter((kind) => descriptions[kind].entity === "group")
+export const groupKinds = kinds.filter((kind): kind is Extract<NotificationKind, `group.${string}`> =>
+  kind.startsWith("group.")
+)
 
 export const groupable: ReadonlyArray<NotificationKind> = kindsWith("isGroupable")
 

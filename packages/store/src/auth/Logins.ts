@@ -39,7 +39,7 @@ const setPassword = (sql: SqlClient.SqlClient, account: AccountId, passwordHash:
       codes AS (DELETE FROM oauth_codes c USING changed WHERE c.account = changed.id),
       logins AS (DELETE FROM oauth_logins l USING changed WHERE l.account = changed.id),
       pending AS (DELETE FROM pending_logins p USING changed WHERE p.account = changed.id),
-      places AS (DELETE FROM known_places p USING changed WHERE p.account = changed.id),
+      known_places_deleted AS (DELETE FROM known_places p USING changed WHERE p.account = changed.id),
       keys AS (DELETE FROM account_keys k USING changed WHERE k.account = changed.id)
       SELECT 1 FROM changed`,
     (rows) => rows.length > 0

@@ -58,13 +58,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             heading = ${headings.indexOf(change.heading)}, override = ${overrides.indexOf(change.override)}
           WHERE account = ${account} AND version = ${BigInt(version)} AND ${notRevoked(sql, [change])}
           RETURNING ${author}
-        ), told AS (
+        ), queued AS (
           INSERT INTO outbox (owner, kind, payload, claimed_until)
           SELECT author, ${taskKinds.Transition}, jsonb_build_object('epoch', epoch),
             clock_timestamp() + ${followUpClaimMillis}::int * interval '1 millisecond'
           FROM changed WHERE ${change.mode === "both"} RETURNING id
         )
-        SELECT changed.*, told.id AS "outboxId" FROM changed LEFT JOIN told ON true`,
+        SELECT changed.*, queued.id AS "outboxId" FROM changed LEFT JOIN queued ON true`,
       ([row]) => row && { row: authorOf(row), outboxId: row.outboxId ?? undefined }
     )
 

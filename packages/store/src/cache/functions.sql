@@ -1,15 +1,15 @@
 -- Adds a key to the change log, and keeps the log at about 50,000 rows. A transaction with more changes logs "all".
 -- A key that repeats the transaction's previous one is skipped.
-CREATE FUNCTION log_cache_change(what text, changed text) RETURNS void LANGUAGE plpgsql STRICT AS $$
+CREATE FUNCTION log_cache_change(of_kind text, changed text) RETURNS void LANGUAGE plpgsql STRICT AS $$
 DECLARE
   rows_max CONSTANT int := 50000;
   written int := coalesce(nullif(current_setting('rookery.cache_changes', true), ''), '0');
   newest bigint;
 BEGIN
-  IF written > rows_max OR current_setting('rookery.cache_change', true) = what || ' ' || changed THEN RETURN; END IF;
+  IF written > rows_max OR current_setting('rookery.cache_change', true) = of_kind || ' ' || changed THEN RETURN; END IF;
   PERFORM set_config('rookery.cache_changes', (written + 1)::text, true),
-    set_config('rookery.cache_change', what || ' ' || changed, true);
-  INSERT INTO cache_changes (kind, key) VALUES (CASE WHEN written < rows_max THEN what ELSE 'all' END, changed)
+    set_config('rookery.cache_change', of_kind || ' ' || changed, true);
+  INSERT INTO cache_changes (kind, key) VALUES (CASE WHEN written < rows_max THEN of_kind ELSE 'all' END, changed)
     RETURNING id INTO newest;
   -- At a stricter isolation level, a concurrent pruning would fail the writer's transaction.
   IF newest % 250 = 0 AND current_setting('transaction_isolation') = 'read committed' THEN
@@ -158,10 +158,10 @@ END $$;
 CREATE TRIGGER cached_marker AFTER INSERT OR DELETE OR UPDATE ON markers FOR EACH ROW EXECUTE FUNCTION cached_marker_changed();
 
 -- Logs accounts, 50 in a row, so that a large audience does not flood the log.
-CREATE FUNCTION log_people(what text, people bigint[]) RETURNS void LANGUAGE plpgsql STRICT AS $$
+CREATE FUNCTION log_people(of_kind text, people bigint[]) RETURNS void LANGUAGE plpgsql STRICT AS $$
 BEGIN
   FOR i IN 1..cardinality(people) BY 50 LOOP
-    PERFORM log_cache_change(what, array_to_string(people[i:i + 49], ' '));
+    PERFORM log_cache_change(of_kind, array_to_string(people[i:i + 49], ' '));
   END LOOP;
 END $$;
 
@@ -214,30 +214,30 @@ CREATE TRIGGER cached_removed AFTER DELETE ON notifications REFERENCING OLD TABL
   EXECUTE FUNCTION cached_notifications_changed();
 
 -- Logs the people whose notifications a row hides or shows. The arguments are the columns that name them.
-CREATE FUNCTION cached_hearer_changed() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION cached_receiver_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM log_notified_among(array_agg((to_jsonb(coalesce(NEW, OLD)) ->> name)::bigint)) FROM unnest(TG_ARGV) name;
   RETURN NULL;
 END $$;
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+  EXECUTE FUNCTION cached_receiver_changed('account');
+CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account', 'target');
+  EXECUTE FUNCTION cached_receiver_changed('account', 'target');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account');
+  EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account');
+  EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account');
+  EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account');
+  EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW
-  WHEN (old.timeline = :marker.notifications) EXECUTE FUNCTION cached_hearer_changed('account');
+  WHEN (old.timeline = :marker.notifications) EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW
-  EXECUTE FUNCTION cached_hearer_changed('account');
+  EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW
-  WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_hearer_changed('account');
+  WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account');
 
 -- Logs a follower who gains or loses access to posts of which they were notified: a group's, or followers-only ones.
 -- Only the newest 500 notifications of each kind are searched. Fronts drop the count after any follow.

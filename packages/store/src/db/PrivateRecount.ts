@@ -42,7 +42,7 @@ const recountPosts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
     const posts = int8s(ids)
     yield* sql`SELECT post_id FROM post_counts WHERE post_id = ANY(${posts}) ORDER BY post_id FOR UPDATE`
     yield* sql`
-      UPDATE post_counts c SET replies = own.replies + far.replies, reposts = own.reposts + far.reposts,
+      UPDATE post_counts c SET replies = own.replies + remote.replies, reposts = own.reposts + remote.reposts,
         private_reposts = own.private_reposts
       FROM unnest(${posts}) AS i (post_id) CROSS JOIN LATERAL (
         SELECT (
@@ -53,7 +53,7 @@ const recountPosts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
       ) own CROSS JOIN LATERAL (
         SELECT coalesce(sum(e.replies), 0) AS replies, coalesce(sum(e.reposts), 0) AS reposts FROM post_counts_elsewhere e
         WHERE e.post_id = i.post_id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own)
-      ) far WHERE c.post_id = i.post_id`
+      ) remote WHERE c.post_id = i.post_id`
     yield* CacheChanges.log(sql, "post", ids)
   })
 

@@ -178,7 +178,7 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
         ), gone AS (
           DELETE FROM notifications n USING old WHERE n.account = old.account AND n.id = old.id AND NOT old.must_stay
           RETURNING n.account, n.from_account, n.filtered
-        ), unasked AS (
+        ), requests_deleted AS (
           DELETE FROM notification_requests r USING (SELECT DISTINCT account, from_account FROM gone WHERE filtered) g
           WHERE r.account = g.account AND r.from_account = g.from_account AND NOT r.accepted
             AND r.updated_at < now() - ${days}::int * interval '1 day' AND NOT EXISTS (

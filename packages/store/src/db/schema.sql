@@ -108,7 +108,7 @@ CREATE TABLE account_roles (
 ALTER TABLE account_roles ADD CONSTRAINT account_roles_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER owner_appointed AFTER INSERT OR UPDATE ON account_roles FOR EACH ROW WHEN (new.role = 'owner'::text AND NOT is_remote(new.account)) EXECUTE FUNCTION owner_appointed();
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
@@ -338,7 +338,7 @@ ALTER TABLE app_messages ADD CONSTRAINT app_messages_account_key_key UNIQUE (acc
 ALTER TABLE app_messages ADD CONSTRAINT app_messages_pkey PRIMARY KEY (id);
 CREATE INDEX app_messages_age ON app_messages USING btree (created_at);
 CREATE INDEX app_messages_of_account ON app_messages USING btree (account, id);
-CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 
 -- Whether an app spreads its accounts over cells.
 CREATE TABLE app_placements (
@@ -479,7 +479,7 @@ ALTER TABLE blocks ADD CONSTRAINT blocks_pkey PRIMARY KEY (account, target);
 ALTER TABLE blocks ADD CONSTRAINT blocks_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX blocks_list ON blocks USING btree (account, id DESC) INCLUDE (target, target_no);
 CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (account_no);
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account', 'target');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account', 'target');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account', 'target');
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 CREATE TRIGGER review_reactions AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION review_reactions('target');
@@ -557,7 +557,7 @@ CREATE TABLE conversation_mutes (
 );
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_pkey PRIMARY KEY (account, thread);
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- The messages of each conversation.
@@ -752,7 +752,7 @@ CREATE TABLE filters (
 );
 ALTER TABLE filters ADD CONSTRAINT filters_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE filters ADD CONSTRAINT filters_pkey PRIMARY KEY (account);
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Requests to follow a locked account or to join a group.
@@ -1094,7 +1094,7 @@ CREATE TABLE group_roles (
 ALTER TABLE group_roles ADD CONSTRAINT group_roles_pkey PRIMARY KEY (group_id, account);
 CREATE INDEX group_roles_of_account ON group_roles USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 
 -- The settings of a group. A group is an account, with members in follows and bans in blocks.
 CREATE TABLE groups (
@@ -1367,7 +1367,7 @@ ALTER TABLE login_methods ADD CONSTRAINT login_methods_account_kind_secret_key U
 ALTER TABLE login_methods ADD CONSTRAINT login_methods_handle_key UNIQUE (handle);
 ALTER TABLE login_methods ADD CONSTRAINT login_methods_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX login_methods_single ON login_methods USING btree (account, kind) WHERE kind = ANY (ARRAY['totp'::text, 'sso'::text]);
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 
 -- The server's logo and icons.
 CREATE TABLE logo_files (
@@ -1466,7 +1466,7 @@ ALTER TABLE markers ADD CONSTRAINT markers_account_fkey FOREIGN KEY (account) RE
 ALTER TABLE markers ADD CONSTRAINT markers_pkey PRIMARY KEY (account, timeline);
 CREATE TRIGGER cached_marker AFTER INSERT OR DELETE OR UPDATE ON markers FOR EACH ROW EXECUTE FUNCTION cached_marker_changed();
 CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE ON markers FOR EACH ROW WHEN (new.timeline = 1) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
-CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_receiver_changed('account');
 
 -- Uploads. A row exists before the first object and after the last, so that clean-up survives a crash.
 CREATE TABLE media (
@@ -1520,8 +1520,8 @@ CREATE TABLE moderation_log (
 ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
 CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION notify_of_log_entry();
 CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
-CREATE TRIGGER tell_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION tell_of_log_entry();
 
 -- The accounts that a person has muted.
 CREATE TABLE mutes (
@@ -1540,7 +1540,7 @@ ALTER TABLE mutes ADD CONSTRAINT mutes_target_fkey FOREIGN KEY (target) REFERENC
 CREATE INDEX mutes_expiring ON mutes USING btree (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX mutes_list ON mutes USING btree (account, id DESC);
 CREATE INDEX mutes_of_target ON mutes USING btree (target);
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Recent mentions of strangers by new accounts, and whether each was held.
@@ -2422,7 +2422,7 @@ ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_pkey PRIMARY KEY (id)
 CREATE INDEX scheduled_posts_due ON scheduled_posts USING btree (attempt_at) WHERE attempt_at IS NOT NULL;
 CREATE INDEX scheduled_posts_of_account ON scheduled_posts USING btree (account, id);
 CREATE INDEX scheduled_posts_refused ON scheduled_posts USING btree (scheduled_at) WHERE attempt_at IS NULL;
-CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account');
 
 -- The progress of converting accents in the search index after an upgrade.
 CREATE TABLE search_letters (

@@ -49,7 +49,7 @@ export const erase = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: 
       WHERE ${isDeletedAmong(sql, ids)} AND ${sql.literal(hasContent)} RETURNING id
     ), unedited AS (
       DELETE FROM post_edits WHERE post_id = ${these}
-    ), unpolled AS (
+    ), polls_deleted AS (
       DELETE FROM polls WHERE post_id = ${these}
     ), hashed AS (
       UPDATE post_changes SET tags = ARRAY(SELECT ${sql.literal(hashOfTag("tag"))} FROM unnest(tags) tag)

@@ -4,7 +4,8 @@ BEGIN
   INSERT INTO engagements (account, post_id, kind, more_accounts, more_posts)
   SELECT accounts[1], posts[1], :engagement.like, nullif(accounts[2:], '{}'), nullif(posts[2:], '{}') FROM (
     SELECT array_agg(account) AS accounts, array_agg(post_id) AS posts FROM (
-      SELECT account, post_id, (row_number() OVER () - 1) / 100 AS part FROM new_rows WHERE post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+      SELECT account, post_id, (row_number() OVER () - 1) / 100 AS part FROM new_rows
+        WHERE post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
     ) numbered GROUP BY part
   ) parts WHERE NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false');
   RETURN NULL;
@@ -17,7 +18,9 @@ CREATE FUNCTION engagement_liked_elsewhere() RETURNS trigger LANGUAGE plpgsql AS
   BEGIN
     INSERT INTO engagements (account, post_id, kind)
     SELECT * FROM (SELECT NEW.account, NEW.post_id, CASE WHEN NEW.active THEN :engagement.like ELSE -:engagement.like END
-      WHERE is_remote(NEW.account) AND NEW.active <> coalesce(OLD.active, false)) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+      WHERE is_remote(NEW.account) AND NEW.active <> coalesce(OLD.active, false)) AS e (account, post_id, kind)
+        WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+          AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
   END $$;
 CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW
@@ -49,7 +52,9 @@ CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW
 CREATE FUNCTION engagement_unliked() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     INSERT INTO engagements (account, post_id, kind)
-    SELECT * FROM (SELECT OLD.account, OLD.post_id, -:engagement.like) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    SELECT * FROM (SELECT OLD.account, OLD.post_id, -:engagement.like) AS e (account, post_id, kind)
+      WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+        AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
   END $$;
 CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();

@@ -172,7 +172,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /** `AccountStore.update` changes the other fields. */
   const change = (id: AccountId, { avatar, header, joining, posting, rules }: Change) => sql`
-    WITH pictured AS (
+    WITH pictures_saved AS (
       UPDATE accounts SET avatar = CASE WHEN ${avatar === undefined} THEN avatar ELSE ${avatar ?? null} END,
         header = CASE WHEN ${header === undefined} THEN header ELSE ${header ?? null} END
       WHERE id = ${id} AND ${avatar !== undefined || header !== undefined}

@@ -39,13 +39,13 @@ const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: 
     yield* Effect.andThen(remove(sql, id, undefined, false), removeReposts(sql, id, repostsMax))
   }
   const pictures = yield* sql`
-    WITH deleted AS MATERIALIZED (${deleted}), unruled AS (
+    WITH deleted AS MATERIALIZED (${deleted}), rules_erased AS (
       UPDATE groups SET rules = '' WHERE account = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(account) AND rules <> ''
     ), unowned AS (
       DELETE FROM group_roles WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), uninvited AS (
       DELETE FROM group_invitations WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
-    ), unremoved AS (
+    ), removals_deleted AS (
       DELETE FROM group_removals WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), unlocked AS (
       DELETE FROM thread_locks WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)

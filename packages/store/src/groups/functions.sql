@@ -20,7 +20,8 @@ BEGIN
     UPDATE post_tags SET visibility = NEW.visibility WHERE post_id = NEW.id AND visibility <> NEW.visibility;
   END IF;
   IF task <> :outbox.Fanout THEN
-    INSERT INTO post_changes (post_id, author, kind) VALUES (NEW.id, target, CASE task WHEN :outbox.Removed THEN :postChange.delete ELSE :postChange.edit END);
+    INSERT INTO post_changes (post_id, author, kind)
+      VALUES (NEW.id, target, CASE task WHEN :outbox.Removed THEN :postChange.delete ELSE :postChange.edit END);
   END IF;
   INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
   SELECT account, task, NEW.id,
@@ -198,10 +199,10 @@ END $$;
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 
 -- Whether a person blocks a group, or mutes it with its notifications. Null without a group.
-CREATE FUNCTION silences_group(hearer bigint, place bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
+CREATE FUNCTION silences_group(receiver bigint, of_group bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 BEGIN
-  RETURN EXISTS (SELECT FROM blocks WHERE account = hearer AND target = place)
-    OR EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = place AND m.notifications
+  RETURN EXISTS (SELECT FROM blocks WHERE account = receiver AND target = of_group)
+    OR EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = of_group AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $$;
 
@@ -290,26 +291,26 @@ CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW
   EXECUTE FUNCTION group_post_counted();
 
 -- Records what people are notified of, in place of its earlier occurrence. What was withdrawn within a day returns silently.
-CREATE FUNCTION record_group_event(place bigint, what integer, person bigint, other bigint) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION record_group_event(of_group bigint, of_kind integer, person bigint, other bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
-  IF NOT EXISTS (SELECT FROM groups WHERE account = place) THEN RETURN; END IF;
+  IF NOT EXISTS (SELECT FROM groups WHERE account = of_group) THEN RETURN; END IF;
   UPDATE group_events SET withdrawn = false
-  WHERE group_id = place AND account = person AND kind = what AND sender = other AND withdrawn
+  WHERE group_id = of_group AND account = person AND kind = of_kind AND sender = other AND withdrawn
     AND created_at > now() - interval '1 day';
   IF FOUND THEN RETURN; END IF;
-  DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what AND kind <> :notification.group.post_removal;
-  INSERT INTO group_events (group_id, kind, account, sender) VALUES (place, what, person, other);
+  DELETE FROM group_events WHERE group_id = of_group AND account = person AND kind = of_kind AND kind <> :notification.group.post_removal;
+  INSERT INTO group_events (group_id, kind, account, sender) VALUES (of_group, of_kind, person, other);
 END $$;
 
 -- Ends an invitation or a request: as used if the person is a member now, and otherwise as withdrawn. A granted request becomes an approval.
-CREATE FUNCTION end_group_event(place bigint, what integer, person bigint) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION end_group_event(of_group bigint, of_kind integer, person bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
-  IF NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = place AND active) THEN
-    UPDATE group_events SET withdrawn = true WHERE group_id = place AND account = person AND kind = what AND NOT withdrawn;
+  IF NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = of_group AND active) THEN
+    UPDATE group_events SET withdrawn = true WHERE group_id = of_group AND account = person AND kind = of_kind AND NOT withdrawn;
     RETURN;
   END IF;
-  DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what;
-  IF what = :notification.group.request THEN PERFORM record_group_event(place, :notification.group.approval, person, place); END IF;
+  DELETE FROM group_events WHERE group_id = of_group AND account = person AND kind = of_kind;
+  IF of_kind = :notification.group.request THEN PERFORM record_group_event(of_group, :notification.group.approval, person, of_group); END IF;
 END $$;
 
 -- Records a moderator's invitation and its end, in the group's datacenter. Joining by a link has no inviter.
@@ -329,12 +330,12 @@ CREATE TRIGGER group_invited AFTER INSERT ON group_invitations FOR EACH ROW
 -- Records a request to join and its end, in the group's datacenter.
 CREATE FUNCTION group_request_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
-  place bigint := coalesce(NEW.target, OLD.target);
+  of_group bigint := coalesce(NEW.target, OLD.target);
 BEGIN
-  IF is_remote(place) OR NOT EXISTS (SELECT FROM groups WHERE account = place) THEN RETURN NULL; END IF;
-  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(place, :notification.group.request, NEW.account, NEW.account);
-  ELSIF NOT EXISTS (SELECT FROM follow_requests WHERE account = OLD.account AND target = place) THEN
-    PERFORM end_group_event(place, :notification.group.request, OLD.account);
+  IF is_remote(of_group) OR NOT EXISTS (SELECT FROM groups WHERE account = of_group) THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(of_group, :notification.group.request, NEW.account, NEW.account);
+  ELSIF NOT EXISTS (SELECT FROM follow_requests WHERE account = OLD.account AND target = of_group) THEN
+    PERFORM end_group_event(of_group, :notification.group.request, OLD.account);
   END IF;
   RETURN NULL;
 END $$;

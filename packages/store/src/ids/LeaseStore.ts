@@ -117,7 +117,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           WITH ${free(first, last)}, above AS (
             SELECT max(high_water) AS water FROM free, machine_leases
             WHERE machine IN (free, CASE WHEN free >= ${machines} THEN (free - ${machines}::int) / ${parts}::int END)
-          ), leveled AS (
+          ), level_saved AS (
             INSERT INTO lease_levels SELECT free, ${holder}, ${FeatureLevels.current}::smallint FROM free
             ON CONFLICT (machine) DO UPDATE SET holder = excluded.holder, level = excluded.level
           )

@@ -141,7 +141,7 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
         mentions, conversation, media, app, parts, arrived)
       SELECT id, author, no, visibility, sensitive, reply_to, reply_to_author, text, spoiler, language, n.mentions,
         thread, m.media, app, parts::jsonb, NULL
-      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
+      FROM accepted LEFT JOIN mentions_of_posts n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
     ), keyed AS (
       INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
     ), counted AS (

@@ -46,7 +46,7 @@ export const write = Effect.fnUntraced(function*(
     ), posted AS (
       INSERT INTO posts (id, author, author_no, visibility, repost_of, arrived)
       SELECT id, author, no, visibility, post, NULL FROM accepted
-    ), wrapping AS (
+    ), reposts_saved AS (
       INSERT INTO reposts (account, post_id, wrapper) SELECT author, post, id FROM accepted
     ), counted AS (
       INSERT INTO post_counts AS n (post_id, reposts) SELECT post, count(*) FROM accepted GROUP BY 1 ORDER BY 1

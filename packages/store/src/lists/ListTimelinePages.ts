@@ -54,13 +54,13 @@ export const page = (sql: SqlClient.SqlClient, list: List, query: PageQuery & Wi
   const listed = (end: Statement.Fragment) => deliveredBy(sql, { source: "m.account", rest: sql`${conditions} ${end}` })
   return Effect.map(
     sql<{ id: PostId }>`
-      WITH far AS MATERIALIZED (
+      WITH boundary AS MATERIALIZED (
         SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
           SELECT e.id FROM list_members m CROSS JOIN LATERAL (${listed(sql`${order} LIMIT 1`)}) e
           WHERE m.list = ${list.id} ${order} LIMIT ${query.limit}
         ) nearest
       ), edge AS MATERIALIZED (
-        SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM far
+        SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM boundary
       )
       SELECT e.id FROM list_members m CROSS JOIN LATERAL (
         ${

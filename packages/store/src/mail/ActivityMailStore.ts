@@ -69,7 +69,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /** Queues those of the members for whom a mail may be due. The others skip their likes and reposts for good. */
   const queueAmong = (defaults: Defaults, members: Statement.Fragment) => sql<{ last: bigint | null; count: number }>`
       WITH batch AS MATERIALIZED (${members}),
-      wanting AS MATERIALIZED (
+      recipients AS MATERIALIZED (
         SELECT r.id, r."isDigestDue", r."notifiedUpTo",
           CASE WHEN r."mayBeNotified" THEN ${newestBefore(sql, unreadInterval)} ELSE 0 END AS overdue
         FROM (${recipients(sql, defaults)}) r WHERE r.id = ANY(ARRAY(SELECT id FROM batch)) AND r."getsMail"
@@ -78,7 +78,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT FROM notifications n WHERE n.account = w.id AND n.id > w."notifiedUpTo" AND n.id <= w.overdue
             AND ${isMailed}
         ) AS due
-        FROM wanting w WHERE w."isDigestDue" OR w.overdue > w."notifiedUpTo"
+        FROM recipients w WHERE w."isDigestDue" OR w.overdue > w."notifiedUpTo"
       ), saved AS (
         INSERT INTO mail_progress AS p (account, due_at, notified_up_to)
         SELECT id, CASE WHEN due THEN now() END, CASE WHEN due THEN 0 ELSE overdue END FROM found ORDER BY id
@@ -145,7 +145,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** What is not named stays as it is. A refused address is tried again. */
     choose: (account: AccountId, chosen: Partial<Choices>) =>
       Effect.asVoid(sql`
-        WITH forgiven AS (UPDATE mail_progress SET refused_address = NULL WHERE account = ${account})
+        WITH refusal_cleared AS (UPDATE mail_progress SET refused_address = NULL WHERE account = ${account})
         INSERT INTO mail_choices AS c (account, mentions, messages, follow_requests, groups, digest, language)
         SELECT id, ${chosen.mentions ?? null}::boolean, ${chosen.messages ?? null}::boolean,
           ${chosen.follow_requests ?? null}::boolean, ${chosen.groups ?? null}::boolean,

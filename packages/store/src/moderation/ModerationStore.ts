@@ -78,7 +78,7 @@ const makeSuspension =
         ), logged AS (
           INSERT INTO moderation_log (actor, action, account, reason)
           SELECT ${by}::bigint, ${suspended ? "suspend" : "unsuspend"}, id, ${storable(reason)} FROM changed
-        ), told AS (
+        ), queued AS (
           INSERT INTO outbox (owner, kind, payload, claimed_until)
           SELECT id, ${taskKinds.Account}, '{}', clock_timestamp() FROM changed
         )

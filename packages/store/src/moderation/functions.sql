@@ -36,13 +36,13 @@ CREATE FUNCTION staff_except(people bigint[]) RETURNS bigint[] LANGUAGE sql STAB
 -- acted, and otherwise as a sanction, which can be appealed.
 CREATE FUNCTION post_moderated() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
-     place bigint;
+     of_group bigint;
    BEGIN
      IF is_remote(NEW.post_id) OR current_setting('rookery.applying', true) = 'moderation_log' THEN RETURN NULL; END IF;
-     SELECT (parts ->> 'group')::bigint INTO place FROM posts WHERE id = NEW.post_id;
-     IF place IS NOT NULL AND NEW.actor IS NOT NULL AND (NOT EXISTS (SELECT FROM account_roles WHERE account = NEW.actor)
-         OR EXISTS (SELECT FROM group_roles WHERE group_id = place AND account = NEW.actor)) THEN
-       PERFORM record_group_event(place, :notification.group.post_removal, NEW.account, place);
+     SELECT (parts ->> 'group')::bigint INTO of_group FROM posts WHERE id = NEW.post_id;
+     IF of_group IS NOT NULL AND NEW.actor IS NOT NULL AND (NOT EXISTS (SELECT FROM account_roles WHERE account = NEW.actor)
+         OR EXISTS (SELECT FROM group_roles WHERE group_id = of_group AND account = NEW.actor)) THEN
+       PERFORM record_group_event(of_group, :notification.group.post_removal, NEW.account, of_group);
      ELSE
        INSERT INTO sanctions (account, kind, actor, posts, notify, mail)
        SELECT id, 'delete_statuses', NEW.actor, ARRAY[NEW.post_id], true, disabled_at IS NULL AND NOT EXISTS (
@@ -56,7 +56,7 @@ CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW
   WHEN (new.action = 'delete_post' AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
 
 -- Tells a person of their new role, or the owners of a group of its deletion, unless a restore only repeats the change.
-CREATE FUNCTION tell_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION notify_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      person bigint;
    BEGIN
@@ -73,7 +73,7 @@ CREATE FUNCTION tell_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
      END LOOP;
      RETURN NULL;
    END $$;
-CREATE TRIGGER tell_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW
+CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW
   WHEN ((new.action = ANY (ARRAY['change_role', 'delete_account', 'delete_group']))
     AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL
-    OR new.reason <> 'kept by a restore')) EXECUTE FUNCTION tell_of_log_entry();
+    OR new.reason <> 'kept by a restore')) EXECUTE FUNCTION notify_of_log_entry();

@@ -40,10 +40,10 @@ export interface Slice {
 export const nextSlice = (sql: SqlClient.SqlClient): Sql<Slice> =>
   Effect.map(
     sql<{ hadWork: boolean; id: bigint | null; payload: ManyPayload }>`
-      WITH fresh_notices AS MATERIALIZED (SELECT * FROM continue_notification_fanouts(${sliceMax}::int)),
+      WITH new_notifications AS MATERIALIZED (SELECT * FROM continue_notification_fanouts(${sliceMax}::int)),
         ${announceTogether(sql)}
       SELECT * FROM (SELECT min(turn) IS NOT NULL AS "hadWork" FROM notification_fanouts) queue
-      LEFT JOIN noticed_told ON true`,
+      LEFT JOIN notifications_queued ON true`,
     ([row]) => {
       const { hadWork, id, payload } = row!
       return { hadWork, claimed: id === null ? undefined : { outboxId: id, notifications: announcedOf(payload) } }

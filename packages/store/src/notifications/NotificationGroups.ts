@@ -94,36 +94,36 @@ const allowedMax = 100
 const checkedCount = `CASE WHEN count(*) = ${allowedMax} THEN max(position) ELSE least(whole.size, ${exactMax}) END`
 
 /**
- * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`, which must be visible.
+ * Describes the group of each row in `group_heads (id, key, kind, object, from_account, created_at)`, which must be visible.
  * The samples and the count leave out people whom the owner blocked or muted, and those whom their policy filtered,
  * unless `includeFiltered`. The page begins at the id `from`. The statement must have `ownerOf`.
  */
 const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statement.Fragment): Statement.Fragment => {
   // A notification that stands alone needs no lookups.
-  const inGroup = sql`NOT starts_with(reps.key, 'ungrouped-') AND group_key = reps.key`
-  const withOthers = "whole.size > 1 AND group_key = reps.key"
+  const inGroup = sql`NOT starts_with(group_heads.key, 'ungrouped-') AND group_key = group_heads.key`
+  const withOthers = "whole.size > 1 AND group_key = group_heads.key"
   const oldest = Ranges.read(sql, owner, withOthers, { above: sql`${from} - 1`, oldestFirst: true, limit: 1 })
   return sql`
-    SELECT reps.id, reps.key AS "groupKey", reps.kind, reps.object, whole.size, newest.*,
-      coalesce((SELECT id FROM ${oldest} n), reps.id) AS "pageMinId", reps.created_at AS "pageNewestAt",
-      ${sql.literal(emojiColumn("reps", "newest.sample[1]"))}, ${sql.literal(importantColumn("reps"))}
-    FROM reps
+    SELECT group_heads.id, group_heads.key AS "groupKey", group_heads.kind, group_heads.object, whole.size, newest.*,
+      coalesce((SELECT id FROM ${oldest} n), group_heads.id) AS "pageMinId", group_heads.created_at AS "pageNewestAt",
+      ${sql.literal(emojiColumn("group_heads", "newest.sample[1]"))}, ${sql.literal(importantColumn("group_heads"))}
+    FROM group_heads
     CROSS JOIN LATERAL (${Ranges.count(sql, owner, inGroup, exactMax + 1)}) whole
     CROSS JOIN LATERAL (
-      SELECT coalesce(max(first_id), reps.id) AS "newestId", (${
+      SELECT coalesce(max(first_id), group_heads.id) AS "newestId", (${
         sql.literal(checkedCount)
       } - count(*))::int AS hidden, coalesce(
         (array_agg(from_account ORDER BY id DESC))${
           sql.literal(`[1:${samplesMax}]`)
-        }, ARRAY[reps.from_account]) AS sample
+        }, ARRAY[group_heads.from_account]) AS sample
       FROM (
         SELECT n.id, n.from_account, n.position, n.first_id FROM (
           SELECT *, row_number() OVER so_far AS position, first_value(id) OVER so_far AS first_id
           FROM ${Ranges.read(sql, owner, withOthers, { limit: exactMax })} n WINDOW so_far AS (ROWS UNBOUNDED PRECEDING)
-        ) n WHERE n.id = reps.id OR ${sql.literal(senderAllowedForOwner)} LIMIT ${inline(allowedMax)}
+        ) n WHERE n.id = group_heads.id OR ${sql.literal(senderAllowedForOwner)} LIMIT ${inline(allowedMax)}
       ) allowed
     ) newest
-    ORDER BY reps.id DESC`
+    ORDER BY group_heads.id DESC`
 }
 
 const ownerIn = ({ account, filter }: PageSearch.Search): Ranges.Owner => ({
@@ -135,7 +135,7 @@ const ownerIn = ({ account, filter }: PageSearch.Search): Ranges.Owner => ({
 const rememberedMax = 200
 
 /**
- * CTEs that give `reps`: the newest notification of each group, its head, if that is within the bounds. The walk stops
+ * CTEs that give `group_heads`: the newest notification of each group, its head, if that is within the bounds. The walk stops
  * at the first notification of each group and at its head. Only heads count for the page.
  */
 const walk = (
@@ -176,10 +176,10 @@ const walk = (
           ) one OFFSET 0
         ) step
         WHERE walk.found < ${limit}
-      ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)`
+      ), group_heads AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)`
 }
 
-/** `select` makes the rows from `reps`. */
+/** `select` makes the rows from `group_heads`. */
 const find = <Row extends { readonly id: bigint }>(
   sql: SqlClient.SqlClient,
   search: PageSearch.Search,
@@ -194,14 +194,18 @@ export const groups = (sql: SqlClient.SqlClient, sizeOf: SizeOf, search: PageSea
   const { after: above = 0n, limit, upwards = false } = search.query
   // Clients continue below `page_min_id`, so a page must not reach below a group that it leaves out.
   const bound = sql`${above < idMax ? above + 1n : idMax}::bigint`
-  const lowest = upwards ? bound : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM reps)`
+  const lowest = upwards
+    ? bound
+    : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM group_heads)`
   const owner = ownerIn(search)
   return Effect.flatMap(find<GroupRow>(sql, search, described(sql, owner, lowest)), withSizes(sizeOf, owner))
 }
 
-/** Selects the notifications in `reps`. */
+/** Selects the notifications in `group_heads`. */
 export const selectNotifications = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`
-  SELECT ${sql.literal(columnsAbout("reps"))} FROM reps CROSS JOIN ${PageSearch.byId(sql, account, "reps.id")} n
+  SELECT ${sql.literal(columnsAbout("group_heads"))} FROM group_heads CROSS JOIN ${
+    PageSearch.byId(sql, account, "group_heads.id")
+  } n
   ORDER BY n.id DESC`
 
 export const heads = (sql: SqlClient.SqlClient, search: PageSearch.Search) =>
@@ -230,7 +234,7 @@ const newestWith = (sql: SqlClient.SqlClient, account: AccountId, groupKey: stri
 export const group = (sql: SqlClient.SqlClient, sizeOf: SizeOf, account: AccountId, groupKey: string) => {
   const owner = { account, includeFiltered: true }
   const rows = sql<GroupRow>`
-    WITH ${ownerOf(sql, account)}, reps AS MATERIALIZED (
+    WITH ${ownerOf(sql, account)}, group_heads AS MATERIALIZED (
       SELECT *, ${groupKey}::text AS key FROM (${newestWith(sql, account, groupKey, 1)}) n
     ) ${described(sql, owner, sql`0`)}`
   return Effect.map(Effect.flatMap(rows, withSizes(sizeOf, owner)), ([one]) => one)

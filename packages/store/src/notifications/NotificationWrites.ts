@@ -54,7 +54,7 @@ export const createNotifications = (
   candidates: Statement.Fragment,
   posts?: string
 ): Statement.Fragment => sql`
-    noticed AS (
+    notifications_saved AS (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = ${
         inline(Notification.verdictOf("filter"))
@@ -75,21 +75,21 @@ export const createNotifications = (
           dismissed = false, withdrawn = false
         WHERE n.withdrawn OR n.kind = ${inline(notificationKind.update)}
       RETURNING n.id, n.account, n.from_account, n.filtered, n.arrived
-    ), fresh_notices AS MATERIALIZED (
-      SELECT * FROM noticed WHERE arrived = pg_current_xact_id()
-    ), noticed_requests AS (
+    ), new_notifications AS MATERIALIZED (
+      SELECT * FROM notifications_saved WHERE arrived = pg_current_xact_id()
+    ), notification_requests_saved AS (
       INSERT INTO notification_requests AS r (account, from_account)
-      SELECT DISTINCT account, from_account FROM fresh_notices WHERE filtered
+      SELECT DISTINCT account, from_account FROM new_notifications WHERE filtered
       ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
     )`
 
 /** A CTE after `createNotifications`: an outbox row for each person, which any runner may claim at once. */
 export const announceEach = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
-    noticed_told AS (
+    notifications_queued AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       SELECT a.id, ${inline(taskKinds.Notify)},
         jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_agg(n.id::text ORDER BY n.id)), clock_timestamp()
-      FROM fresh_notices n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
+      FROM new_notifications n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
     )`
 
 /**
@@ -97,12 +97,12 @@ export const announceEach = (sql: SqlClient.SqlClient): Statement.Fragment => sq
  * `ManyPayload`. It has no owner.
  */
 export const announceTogether = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
-    noticed_told AS (
+    notifications_queued AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       SELECT 0, ${inline(taskKinds.NotifyMany)}, jsonb_build_object('items', array_agg(
           concat_ws(' ', n.account, (SELECT no FROM authors WHERE account = n.account), n.id) ORDER BY n.id)),
         clock_timestamp() + ${followUpClaimMillis}::int * interval '1 millisecond'
-      FROM fresh_notices n WHERE NOT n.filtered HAVING count(*) > 0 RETURNING id, payload
+      FROM new_notifications n WHERE NOT n.filtered HAVING count(*) > 0 RETURNING id, payload
     )`
 
 /** `createNotifications` with `announceEach`. */
@@ -128,7 +128,7 @@ const notificationOfX = uniqueLookup("notifications", {
  * conflicts, it finds the row through the unique index under any plan.
  */
 export const withdrawNotifications = (sql: SqlClient.SqlClient, undone: Statement.Fragment): Statement.Fragment => sql`
-    withdrawn_notices AS (
+    notifications_withdrawn AS (
       INSERT INTO notifications AS n (id, account, kind, object, from_account, dismissed, withdrawn)
       SELECT DISTINCT k.id, k.account, k.kind, k.object, k.from_account, true, true
       FROM (${undone}) AS x (account, kind, from_account, object) CROSS JOIN LATERAL ${sql.literal(notificationOfX)} k
@@ -139,7 +139,7 @@ export const withdrawNotifications = (sql: SqlClient.SqlClient, undone: Statemen
 
 /** A CTE that deletes answered notifications, such as follow requests. A new request then notifies again. */
 export const deleteNotifications = (sql: SqlClient.SqlClient, answered: Statement.Fragment): Statement.Fragment => sql`
-    deleted_notices AS (
+    notifications_deleted AS (
       DELETE FROM notifications n USING (${answered}) AS x (account, kind, from_account, object) WHERE ${
         sql.literal(matches)
       }

@@ -71,7 +71,7 @@ export const withAllowedPost = (
   WHERE ${sql.literal(postAllowedForOwner)}`
 
 /**
- * CTEs that give `reps (id, key, kind, object, from_account, created_at)`: the entries of the page. In `of_groups`,
+ * CTEs that give `group_heads (id, key, kind, object, from_account, created_at)`: the entries of the page. In `of_groups`,
  * `waiting` has the next entry of each group. Each step takes the first of them, and puts its successor there.
  */
 const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<string>) => {
@@ -114,7 +114,7 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
         }), false
       ) k (kind, is_plain), LATERAL ${Ranges.read(sql, owner, ofKind, { ...first, limit })} n
       ${clearedMessages}
-    ), reps AS MATERIALIZED (
+    ), group_heads AS MATERIALIZED (
       SELECT n.id, ${keyOf(sql, grouped)} AS key, asked.kind, asked.object, n.from_account, n.created_at
       FROM (SELECT id FROM entries WHERE ${pageBy(sql, "id", query)}) page
       CROSS JOIN ${byId(sql, account, "page.id")} n ${MergedKinds.asAsked(sql, filter)}
@@ -137,7 +137,7 @@ const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter }: Search, gr
 interface Statements {
   /** A scan of the notifications `n` above `after` that meet the condition. */
   readonly scan: (isWithinBudget: Statement.Fragment, after: Bound) => Statement.Fragment
-  /** Follows the CTEs `owner` and `reps`. */
+  /** Follows the CTEs `owner` and `group_heads`. */
   readonly select: Statement.Fragment
 }
 

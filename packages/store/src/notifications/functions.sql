@@ -1,32 +1,32 @@
 -- Whether a person of this datacenter takes notifications from another: no block, mute or suspension is in the way.
-CREATE FUNCTION hears(hearer bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+CREATE FUNCTION hears(receiver bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  RETURN hearer <> other AND NOT is_remote(hearer) AND EXISTS (SELECT FROM authors WHERE account = other AND NOT disabled)
-    AND NOT EXISTS (SELECT FROM blocks WHERE (account, target) IN ((hearer, other), (other, hearer)))
-    AND NOT EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = other AND m.notifications
+  RETURN receiver <> other AND NOT is_remote(receiver) AND EXISTS (SELECT FROM authors WHERE account = other AND NOT disabled)
+    AND NOT EXISTS (SELECT FROM blocks WHERE (account, target) IN ((receiver, other), (other, receiver)))
+    AND NOT EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = other AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $$;
 
 -- Applies the notification policy and safety mode, and returns the action to take.
-CREATE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean)
+CREATE FUNCTION notice_verdict(receiver bigint, other bigint, of_kind smallint, private boolean)
 RETURNS smallint LANGUAGE plpgsql STABLE AS $$
 DECLARE
   policy notification_policies;
   result smallint := :policy.accept;
   followed boolean;
 BEGIN
-  IF what = :notification.poll AND hearer = other THEN RETURN :policy.accept; END IF;
-  IF NOT hears(hearer, other) THEN RETURN :policy.drop; END IF;
-  IF what IN (:notification.update, :notification.status, :notification.poll) THEN RETURN :policy.accept; END IF;
-  IF NOT EXISTS (SELECT FROM notification_policies WHERE account = hearer)
-      AND NOT EXISTS (SELECT FROM safety_modes WHERE account = hearer AND ends_at > now()) THEN
+  IF of_kind = :notification.poll AND receiver = other THEN RETURN :policy.accept; END IF;
+  IF NOT hears(receiver, other) THEN RETURN :policy.drop; END IF;
+  IF of_kind IN (:notification.update, :notification.status, :notification.poll) THEN RETURN :policy.accept; END IF;
+  IF NOT EXISTS (SELECT FROM notification_policies WHERE account = receiver)
+      AND NOT EXISTS (SELECT FROM safety_modes WHERE account = receiver AND ends_at > now()) THEN
     RETURN :policy.accept;
   END IF;
-  SELECT * INTO policy FROM notification_policies WHERE account = hearer;
-  IF EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
-    RETURN keeps_out(hearer, other)::int;
+  SELECT * INTO policy FROM notification_policies WHERE account = receiver;
+  IF EXISTS (SELECT FROM notification_requests WHERE account = receiver AND from_account = other AND accepted) THEN
+    RETURN keeps_out(receiver, other)::int;
   END IF;
-  followed := EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active);
+  followed := EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active);
   IF NOT followed THEN
     result := policy.not_following;
     IF private THEN result := greatest(result, policy.private_mentions); END IF;
@@ -34,29 +34,29 @@ BEGIN
       result := policy.new_accounts;
     END IF;
   END IF;
-  IF policy.not_followers > result AND what <> :notification.follow AND
-    NOT EXISTS (SELECT FROM follows WHERE follower = other AND followee = hearer AND active) THEN
+  IF policy.not_followers > result AND of_kind <> :notification.follow AND
+    NOT EXISTS (SELECT FROM follows WHERE follower = other AND followee = receiver AND active) THEN
     result := policy.not_followers;
   END IF;
-  RETURN greatest(result, keeps_out(hearer, other)::int);
+  RETURN greatest(result, keeps_out(receiver, other)::int);
 END $$;
 
 -- The same for a sender whom the staff has limited.
-CREATE FUNCTION limited_verdict(hearer bigint, other bigint) RETURNS smallint LANGUAGE plpgsql STABLE AS $$
+CREATE FUNCTION limited_verdict(receiver bigint, other bigint) RETURNS smallint LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
-      OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
+  IF EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active)
+      OR EXISTS (SELECT FROM notification_requests WHERE account = receiver AND from_account = other AND accepted) THEN
     RETURN :policy.accept;
   END IF;
-  RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = hearer), :policy.filter);
+  RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = receiver), :policy.filter);
 END $$;
 
 -- Notifies people of something that is no post, with the outbox rows. Its id is stored negated.
-CREATE FUNCTION notify_about(people bigint[], what integer, subject bigint, sender bigint, of_group text)
+CREATE FUNCTION notify_about(people bigint[], of_kind integer, subject bigint, sender bigint, of_group text)
 RETURNS void LANGUAGE sql AS $$
      WITH made AS (
        INSERT INTO notifications (account, kind, object, from_account, group_key)
-       SELECT id, what, -subject, sender, of_group FROM accounts WHERE id = ANY (people) AND NOT remote ORDER BY id
+       SELECT id, of_kind, -subject, sender, of_group FROM accounts WHERE id = ANY (people) AND NOT remote ORDER BY id
        ON CONFLICT DO NOTHING RETURNING id, account
      )
      INSERT INTO outbox (owner, kind, payload, claimed_until)
@@ -64,13 +64,14 @@ RETURNS void LANGUAGE sql AS $$
      FROM made JOIN accounts a ON a.id = made.account $$;
 
 -- Whether a notification for or from the staff is still shown: its reader has the role, and its subject exists.
-CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject bigint, sender bigint)
+CREATE FUNCTION shows_staff_notification(receiver bigint, of_kind smallint, subject bigint, sender bigint)
 RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  RETURN what = :notification.moderation_warning OR (what IN (:notification.admin.report, :notification.admin.sign_up) AND EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
-    AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
+  RETURN of_kind = :notification.moderation_warning OR (of_kind IN (:notification.admin.report, :notification.admin.sign_up)
+    AND EXISTS (SELECT FROM accounts WHERE id = receiver AND (admin OR role IS NOT NULL))
+    AND (has_second_factor(receiver) OR NOT needs_second_factor(receiver))
     AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
-    AND (what <> :notification.admin.report OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
+    AND (of_kind <> :notification.admin.report OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
 END $$;
 
 -- Keeps one notification for a post that mentions or quotes a subscriber, and one for an edit.
@@ -115,7 +116,8 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW
-  WHEN (new.kind = ANY (ARRAY[:notification.mention, :notification.update, :notification.status, :notification.quote, :notification.quoted_update])) EXECUTE FUNCTION merge_notification();
+  WHEN (new.kind = ANY (ARRAY[:notification.mention, :notification.update, :notification.status, :notification.quote, :notification.quoted_update]))
+    EXECUTE FUNCTION merge_notification();
 
 -- If a mention or a quote is taken back, its notification stays as the next kind that it stands for.
 CREATE FUNCTION keep_merged_notification() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -165,22 +167,23 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW
-  WHEN (NOT new.withdrawn AND new.kind >= :notification.group.invitation AND new.kind <= :notification.group.post_removal AND new.created_at > (now() - '7 days'::interval))
+  WHEN (NOT new.withdrawn AND new.kind >= :notification.group.invitation AND new.kind <= :notification.group.post_removal
+    AND new.created_at > (now() - '7 days'::interval))
   EXECUTE FUNCTION notify_of_group_event();
 
 -- Whether a notification about a group or a decided report is still shown. Only those who can decide a request see it.
-CREATE FUNCTION shows_own_notification(hearer bigint, what smallint, subject bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+CREATE FUNCTION shows_own_notification(receiver bigint, of_kind smallint, subject bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  IF what = :notification.report.decision THEN
+  IF of_kind = :notification.report.decision THEN
     RETURN EXISTS (SELECT FROM reports WHERE id = subject AND resolved_at IS NOT NULL)
       OR EXISTS (SELECT FROM group_reports WHERE report = subject AND resolved);
   END IF;
-  RETURN what < :notification.report.decision AND EXISTS (
+  RETURN of_kind < :notification.report.decision AND EXISTS (
     SELECT FROM group_events e JOIN authors g ON g.account = e.group_id AND NOT g.disabled
-    WHERE e.id = subject AND NOT e.withdrawn AND NOT silences_group(hearer, e.group_id)
-      AND (e.sender = e.group_id OR hears(hearer, e.sender))
-      AND (e.kind <> :notification.group.request OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = hearer)
-        AND EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = e.group_id AND active)));
+    WHERE e.id = subject AND NOT e.withdrawn AND NOT silences_group(receiver, e.group_id)
+      AND (e.sender = e.group_id OR hears(receiver, e.sender))
+      AND (e.kind <> :notification.group.request OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = receiver)
+        AND EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = e.group_id AND active)));
 END $$;
 
 -- Notifies this datacenter's members of an important post. A notification that somebody has of it already comes again
@@ -195,8 +198,10 @@ DECLARE
 BEGIN
   WITH renewed AS (
     UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false,
-      merged = CASE WHEN n.kind = :notification.status OR :notification.status = ANY (n.merged) THEN n.merged ELSE n.merged || :notification.status::smallint END
-    WHERE n.account = ANY (people) AND n.kind IN (:notification.mention, :notification.status, :notification.quote) AND n.object = m.post_id AND n.from_account = m.author
+      merged = CASE WHEN n.kind = :notification.status OR :notification.status = ANY (n.merged)
+        THEN n.merged ELSE n.merged || :notification.status::smallint END
+    WHERE n.account = ANY (people) AND n.kind IN (:notification.mention, :notification.status, :notification.quote)
+      AND n.object = m.post_id AND n.from_account = m.author
       AND NOT n.withdrawn AND NOT n.filtered
     RETURNING n.id, n.account
   ), made AS (
@@ -225,19 +230,19 @@ CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH
 
 -- Notifies the subscribers, reposters or quoters of a post, by the kind, or queues a fan-out if the transaction has no room
 -- for them all. Another edit starts its fan-out again. Returns whether it wrote outbox rows.
-CREATE FUNCTION notify_audience(what integer, post bigint, sender bigint, of_group bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+CREATE FUNCTION notify_audience(of_kind integer, post bigint, sender bigint, of_group bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
-  work notification_fanouts := (post, what, sender, of_group, 9223372036854775807, now(), 0);
+  work notification_fanouts := (post, of_kind, sender, of_group, 9223372036854775807, now(), 0);
   room integer := coalesce(nullif(current_setting('rookery.audience_room', true), '')::int, 200);
   part record := audience_slice(work, room + 1);
   must_wait boolean := cardinality(part.places) > room;
 BEGIN
   IF part.places IS NULL THEN RETURN false; END IF;
-  IF what <> :notification.status AND NOT must_wait THEN
-    must_wait := EXISTS (SELECT FROM notification_fanouts WHERE post_id = post AND kind IN (:notification.update, what));
+  IF of_kind <> :notification.status AND NOT must_wait THEN
+    must_wait := EXISTS (SELECT FROM notification_fanouts WHERE post_id = post AND kind IN (:notification.update, of_kind));
   END IF;
   IF must_wait THEN
-    INSERT INTO notification_fanouts VALUES (post, what, sender, of_group, part.places[1])
+    INSERT INTO notification_fanouts VALUES (post, of_kind, sender, of_group, part.places[1])
     ON CONFLICT (post_id, kind) DO UPDATE SET next_place = excluded.next_place, created_at = now();
     RETURN false;
   END IF;
@@ -328,7 +333,7 @@ END $$;
 -- Counts a mention against the daily allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
 -- what its own statement has counted: one batch can have hundreds of mentions. A repeated call gives the same result.
 -- In its record, "counted" means that the mention has used the sender's allowance, and "in_crowd" that the crowd's applied.
-CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint, private boolean DEFAULT false)
+CREATE FUNCTION newcomer_verdict(receiver bigint, other bigint, post bigint, private boolean DEFAULT false)
 RETURNS smallint LANGUAGE plpgsql AS $$
 DECLARE
   is_to_staff boolean;
@@ -338,33 +343,33 @@ DECLARE
   is_held boolean;
 BEGIN
   IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN :policy.accept; END IF;
-  IF knows_newcomer(hearer, other) THEN RETURN :policy.accept; END IF;
-  SELECT held INTO is_held FROM newcomer_mentions WHERE sender = other AND recipient = hearer AND post_id = post;
+  IF knows_newcomer(receiver, other) THEN RETURN :policy.accept; END IF;
+  SELECT held INTO is_held FROM newcomer_mentions WHERE sender = other AND recipient = receiver AND post_id = post;
   IF FOUND THEN RETURN is_held::int; END IF;
 
-  is_to_staff := EXISTS (SELECT FROM account_roles WHERE account = hearer);
+  is_to_staff := EXISTS (SELECT FROM account_roles WHERE account = receiver);
   IF is_to_staff AND private
-      AND NOT EXISTS (SELECT FROM newcomer_mentions WHERE sender = other AND recipient = hearer AND is_message) THEN
+      AND NOT EXISTS (SELECT FROM newcomer_mentions WHERE sender = other AND recipient = receiver AND is_message) THEN
     is_exempt := (other >= surge_first_id()) IS NOT TRUE;
   END IF;
-  IF NOT is_exempt AND (is_to_staff OR is_newcomer(hearer)) THEN
+  IF NOT is_exempt AND (is_to_staff OR is_newcomer(receiver)) THEN
     is_in_crowd := joined_in_crowd(other);
     is_exempt := NOT is_in_crowd;
   END IF;
   IF NOT is_exempt THEN
-    SELECT count(*) FILTER (WHERE recipient = hearer) < 5
-      AND count(DISTINCT recipient) FILTER (WHERE recipient <> hearer) < 5
+    SELECT count(*) FILTER (WHERE recipient = receiver) < 5
+      AND count(DISTINCT recipient) FILTER (WHERE recipient <> receiver) < 5
     INTO is_counted FROM newcomer_mentions m WHERE sender = other AND counted AND created_at > now() - interval '24 hours'
       AND NOT EXISTS (SELECT FROM accounts WHERE id = m.recipient AND disabled_at IS NOT NULL OFFSET 0);
   END IF;
   IF is_counted THEN
     is_in_crowd := is_in_crowd OR joined_in_crowd(other);
-    is_held := is_in_crowd AND crowd_allowance(hearer) = 0;
+    is_held := is_in_crowd AND crowd_allowance(receiver) = 0;
   ELSE
     is_held := NOT is_exempt;
   END IF;
   INSERT INTO newcomer_mentions (sender, recipient, post_id, held, in_crowd, counted, is_message)
-  VALUES (other, hearer, post, is_held, is_in_crowd, is_counted, private IS TRUE) ON CONFLICT DO NOTHING;
+  VALUES (other, receiver, post, is_held, is_in_crowd, is_counted, private IS TRUE) ON CONFLICT DO NOTHING;
   RETURN is_held::int;
 END $$;
 
@@ -383,46 +388,46 @@ END $$;
 
 -- The verdict about a mention, a quote or a message. A message enters its conversation only if accepted, and keeps the verdict
 -- of its notification when replication applies it again.
-CREATE FUNCTION mention_verdict(hearer bigint, other bigint, post bigint, thread bigint, private boolean)
+CREATE FUNCTION mention_verdict(receiver bigint, other bigint, post bigint, thread bigint, private boolean)
 RETURNS smallint LANGUAGE plpgsql AS $$
 DECLARE
-  result smallint := notice_verdict(hearer, other, :notification.mention::smallint, private);
+  result smallint := notice_verdict(receiver, other, :notification.mention::smallint, private);
   was_held boolean;
 BEGIN
-  IF result = :policy.drop AND NOT (private AND hears(hearer, other)) THEN RETURN :policy.drop; END IF;
+  IF result = :policy.drop AND NOT (private AND hears(receiver, other)) THEN RETURN :policy.drop; END IF;
   IF EXISTS (SELECT FROM restrictions WHERE account = other AND limited) THEN
-    result := greatest(result, limited_verdict(hearer, other));
+    result := greatest(result, limited_verdict(receiver, other));
   END IF;
   IF private THEN
-    SELECT filtered INTO was_held FROM notifications WHERE account = hearer AND kind = :notification.mention AND object = post
+    SELECT filtered INTO was_held FROM notifications WHERE account = receiver AND kind = :notification.mention AND object = post
       AND from_account BETWEEN other AND other ORDER BY from_account LIMIT 1;
     IF FOUND THEN RETURN was_held::int; END IF;
   END IF;
-  IF result = :policy.accept THEN result := newcomer_verdict(hearer, other, post, private); END IF;
+  IF result = :policy.accept THEN result := newcomer_verdict(receiver, other, post, private); END IF;
   IF result = :policy.accept OR NOT private THEN RETURN result; END IF;
-  IF EXISTS (SELECT FROM account_roles WHERE account = other) AND NOT EXISTS (SELECT FROM groups WHERE account = hearer)
-      OR has_messaged(hearer, other, thread) THEN
-    RETURN keeps_out(hearer, other)::int;
+  IF EXISTS (SELECT FROM account_roles WHERE account = other) AND NOT EXISTS (SELECT FROM groups WHERE account = receiver)
+      OR has_messaged(receiver, other, thread) THEN
+    RETURN keeps_out(receiver, other)::int;
   END IF;
   RETURN result;
 END $$;
 
 -- Whether a person follows a newcomer, has accepted them, or has recently mentioned them.
-CREATE FUNCTION knows_newcomer(hearer bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+CREATE FUNCTION knows_newcomer(receiver bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  RETURN EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
-    OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted)
+  RETURN EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active)
+    OR EXISTS (SELECT FROM notification_requests WHERE account = receiver AND from_account = other AND accepted)
     OR EXISTS (
       SELECT FROM (
         SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
-      ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL);
+      ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL);
 END $$;
 
 -- How many more posts of a crowd of newcomers may notify a person now. Posts from before the crowd use up the allowance too,
 -- except in the review of a surge, which decides about those very posts.
-CREATE FUNCTION crowd_allowance(hearer bigint, in_review boolean DEFAULT false) RETURNS integer LANGUAGE plpgsql STABLE AS $$
+CREATE FUNCTION crowd_allowance(receiver bigint, in_review boolean DEFAULT false) RETURNS integer LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN 5 - count(*) FROM (
-    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND created_at > now() - interval '24 hours'
+    SELECT FROM newcomer_mentions WHERE recipient = receiver AND NOT held AND created_at > now() - interval '24 hours'
       AND (in_crowd OR counted AND NOT in_review) AND is_active_newcomer(sender) LIMIT 5) shown;
 END $$;

@@ -23,7 +23,7 @@ export const insertPolls = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Publis
       : [{ ord: BigInt(i + 1), poll: textOf(draft.poll, Parts.createdAt(id, draft.parts)) }]
   )
   return wanted.length === 0 ? sql`` : sql`
-    polling AS (
+    polls_saved AS (
       INSERT INTO polls (post_id, author, options, multiple, hide_totals, expires_at, votes)
       SELECT a.id, a.author, ${sql.literal(columns)}
       FROM (SELECT ord, poll::jsonb AS poll FROM unnest(${int8s(wanted.map(({ ord }) => ord))}, ${
@@ -32,7 +32,7 @@ export const insertPolls = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Publis
       JOIN accepted a ON a.ord = i.ord
       RETURNING post_id
     ), polled AS (
-      INSERT INTO post_counts (post_id, polled) SELECT post_id, true FROM polling
+      INSERT INTO post_counts (post_id, polled) SELECT post_id, true FROM polls_saved
     ),`
 }
 
@@ -54,7 +54,7 @@ export const changePoll = (sql: SqlClient.SqlClient, poll: Poll.PollDraft | null
     ? sql`unpolling AS (
         UPDATE polls SET options = '{}', votes = '{}', voters = 0, ballot = ballot + 1, notified_to = NULL FROM changed WHERE post_id = changed.id
       ), ${marked(false)}`
-    : sql`polling AS (
+    : sql`polls_saved AS (
         INSERT INTO polls AS q (post_id, author, options, multiple, hide_totals, expires_at, votes)
         SELECT changed.id, changed.author, ${sql.literal(columns)} FROM changed, (SELECT ${
           textOf(poll, Date.now())

@@ -176,7 +176,7 @@ export const commitLikes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Lik
   write(sql, changes, {
     onConflict: "",
     announce: announceTogether(sql),
-    outbox: "(SELECT payload || jsonb_build_object('id', id::text) FROM noticed_told)"
+    outbox: "(SELECT payload || jsonb_build_object('id', id::text) FROM notifications_queued)"
   })
 
 /** For writers outside of runners: leaves the notifications to the outbox. Returns the new numbers of likes. */

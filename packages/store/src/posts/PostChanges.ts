@@ -75,7 +75,7 @@ const mentionedInEdit = (sql: SqlClient.SqlClient) =>
   } FROM changed, named_people n`
 
 /** A column for the result of an edit. It reads the new mentions first, since the update merges into these. */
-const repostersNotified = `(${notifyReposters} WHERE (SELECT count(*) FROM fresh_notices) >= 0)`
+const repostersNotified = `(${notifyReposters} WHERE (SELECT count(*) FROM new_notifications) >= 0)`
 
 /** CTEs that update the rows of mentions and tags from `named_people` and the new text of `changed`. */
 const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) => sql`unmentioned AS (
@@ -203,7 +203,7 @@ const isAt = (sql: SqlClient.SqlClient, id: PostId, version: number) =>
   )
 
 /** A CTE for the reposts in `changed`. It names the keys of both indexes, since the planner may take either. */
-const deleteReposts = `unwrapped AS (
+const deleteReposts = `reposts_deleted AS (
   DELETE FROM reposts r USING changed
   WHERE r.account = changed.author AND r.post_id = changed.repost_of AND r.wrapper = changed.id
 )`
@@ -230,7 +230,7 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, 
       ), changed AS (
         UPDATE posts p SET deleted_at = now() FROM owner WHERE p.id = ${id} AND p.deleted_at IS NULL
         RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
-      ), unposted AS (
+      ), author_counted AS (
         UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
       ), ${sql.literal(deleteReposts)}, ${sql.literal(recordUndoneRepost)}, counted AS (
         UPDATE post_counts n SET replies = n.replies - (changed.reply_to IS NOT NULL)::int,
@@ -238,7 +238,7 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, 
         FROM changed WHERE n.post_id = coalesce(changed.repost_of, changed.reply_to)
       ), unpinned AS (
         DELETE FROM pins USING changed WHERE pins.account = changed.author AND pins.post_id = changed.id
-      ), unshown AS (
+      ), media_detached AS (
         UPDATE media m SET post_id = NULL, expires_at = now() + ${
           keepsMedia ? unusedHours : 0
         }::int * interval '1 hour',
@@ -274,7 +274,7 @@ export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: numbe
         UPDATE posts p SET deleted_at = now() FROM owners JOIN part s ON s.account = owners.account
         WHERE ${sql.literal(unprunedMatch("p.id", "s.wrapper"))} AND p.deleted_at IS NULL
         RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
-      ), unposted AS (
+      ), author_counted AS (
         UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
       ), ${sql.literal(deleteReposts)}, counted AS (
         UPDATE post_counts SET reposts = reposts - (SELECT count(*) FROM changed) WHERE post_id = ${id}

@@ -10,7 +10,7 @@ const repostNotifications = (
 
 /** CTEs that remove the posts of `changed` from their conversations. The newest remaining post becomes the last one. */
 export const deleteFromConversations = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
-      untalked AS (
+      conversations_rewound AS (
         UPDATE conversations v SET last_post = (
           SELECT max(o.post_id) FROM conversation_posts o WHERE o.conversation = v.id AND o.post_id NOT IN (SELECT id FROM changed)
         ) FROM changed JOIN conversation_posts t ON t.post_id = changed.id

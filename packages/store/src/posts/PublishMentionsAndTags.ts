@@ -29,9 +29,9 @@ export const mentionsOf =
 
 const nobody = `
   named_people AS (SELECT NULL::bigint AS post_id, NULL::bigint AS account WHERE false),
-  named_of AS (SELECT NULL::bigint AS post_id, NULL::jsonb AS mentions WHERE false)`
+  mentions_of_posts AS (SELECT NULL::bigint AS post_id, NULL::jsonb AS mentions WHERE false)`
 
-/** CTEs after `accepted`: `named_people`, `named_of`, and the inserted rows of mentions and tags, if there are any. */
+/** CTEs after `accepted`: `named_people`, `mentions_of_posts`, and the inserted rows of mentions and tags, if there are any. */
 export const insertMentionsAndTags = (
   sql: SqlClient.SqlClient,
   rows: ReadonlyArray<PublishRow>
@@ -42,7 +42,7 @@ export const insertMentionsAndTags = (
     SELECT a.id AS post_id, m.key FROM unnest(${people.ords}, ${people.values}) AS m (ord, key)
     JOIN accepted a ON a.ord = m.ord`
   const mentioning = people.isEmpty ? sql.literal(nobody) : sql`
-    named_people AS MATERIALIZED (${NameSql.mentioned(sql, names)}), named_of AS MATERIALIZED (
+    named_people AS MATERIALIZED (${NameSql.mentioned(sql, names)}), mentions_of_posts AS MATERIALIZED (
       SELECT n.post_id, ${sql.literal(mentionsOf)} AS mentions FROM named_people n GROUP BY n.post_id
     ), mentioning AS (
       INSERT INTO post_mentions (account, post_id) SELECT account, post_id FROM named_people
@@ -91,26 +91,26 @@ export const insertConversations = (
   sql: SqlClient.SqlClient,
   receives: Statement.Fragment = sql.literal(getsMessage)
 ): Statement.Fragment => sql`
-    talk AS MATERIALIZED (
+    messages AS MATERIALIZED (
       SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ARRAY(
         SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1
       ) AS people
       FROM accepted a WHERE ${sql.literal(isMessage("a"))} AND a.wrapped IS NULL
-    ), entering AS MATERIALIZED (
+    ), recipients AS MATERIALIZED (
       SELECT who.account, t.thread, array_remove(t.people, who.account) AS people, t.post_id, t.author
-      FROM talk t CROSS JOIN LATERAL unnest(t.people) AS who (account)
+      FROM messages t CROSS JOIN LATERAL unnest(t.people) AS who (account)
       WHERE ${receives}
         AND NOT EXISTS (
           SELECT FROM conversation_posts c
           WHERE c.post_id = t.post_id AND (SELECT account FROM conversations WHERE id = c.conversation) = who.account OFFSET 0)
-    ), talked AS (
+    ), conversations_saved AS (
       INSERT INTO conversations AS v (account, thread, people, last_post, unread)
       SELECT account, thread, people, max(post_id), (array_agg(author <> account ORDER BY post_id DESC))[1]
-      FROM entering GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
+      FROM recipients GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
       ON CONFLICT (account, thread, people) DO UPDATE
         SET last_post = greatest(v.last_post, excluded.last_post), unread = excluded.unread
       RETURNING id, account, thread, people
-    ), talked_posts AS (
+    ), conversation_posts_saved AS (
       INSERT INTO conversation_posts (conversation, post_id)
-      SELECT v.id, e.post_id FROM talked v JOIN entering e USING (account, thread, people)
+      SELECT v.id, e.post_id FROM conversations_saved v JOIN recipients e USING (account, thread, people)
     )`

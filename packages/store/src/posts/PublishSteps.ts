@@ -115,14 +115,14 @@ export const insertPosts = (sql: SqlClient.SqlClient): Statement.Fragment => sql
         mentions, conversation, media, app, parts)
       SELECT id, author, no, visibility, sensitive, answered, answered_author, wrapped, text, spoiler, language, n.mentions, thread,
         m.media, app, parts::jsonb
-      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
+      FROM accepted LEFT JOIN mentions_of_posts n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
     ), keyed AS (
       INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
     ),`
 
 /** Records reposts, and counts them and the replies. */
 export const countTargets = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
-    wrapping AS (
+    reposts_saved AS (
       INSERT INTO reposts (account, post_id, wrapper) SELECT author, wrapped, id FROM accepted WHERE wrapped IS NOT NULL
     ), counted AS (
       INSERT INTO post_counts AS n (post_id, reposts, replies)
@@ -150,7 +150,7 @@ export const notifyNamedPeople = (
       SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
       FROM named_people n JOIN accepted a ON a.id = n.post_id`
 
-/** `fresh_notices`: the notifications of those people, and of the members whom posts in groups name. */
+/** `new_notifications`: the notifications of those people, and of the members whom posts in groups name. */
 export const notifyNamed = (sql: SqlClient.SqlClient, hasOthers: boolean, hasGroups: boolean): Statement.Fragment => {
   const named = sql.join(" UNION ALL ", false)([
     ...hasOthers ? [notifyNamedPeople(sql)] : [],
@@ -159,18 +159,18 @@ export const notifyNamed = (sql: SqlClient.SqlClient, hasOthers: boolean, hasGro
   return sql`${insertNotifications(sql, hasGroups ? unlessSilenced(sql, "accepted", named) : named, "accepted")},`
 }
 
-/** `rung`: whether subscribers were notified at once. */
+/** `subscribers_notified`: whether subscribers were notified at once. */
 export const ringBells = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
-    rung AS (${sql.literal(notifySubscribers)}),`
+    subscribers_notified AS (${sql.literal(notifySubscribers)}),`
 
 /** For a shared outbox row: the post that it stands for, and what its payload gets for the others. */
 const oldestPost = "(SELECT * FROM accepted ORDER BY id LIMIT 1) oldest"
 const otherPosts = `|| (
   SELECT jsonb_strip_nulls(jsonb_build_object('more', jsonb_agg(a.id))) FROM accepted a WHERE a.id <> oldest.id)`
 
-/** `told`: the outbox rows from which followers get the posts. */
+/** `queued`: the outbox rows from which followers get the posts. */
 export const queueFanout = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
-    told AS (
+    queued AS (
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
       SELECT author, ${taskKinds.Fanout}, id,
         jsonb_build_object('replyTo', answered::text, 'repostOf', wrapped::text, 'visibility', visibility)
@@ -211,10 +211,12 @@ export const selectPublished = (
   rules: Rules,
   mayName: boolean
 ): Statement.Fragment => sql`
-    SELECT a.ord, b.*, told.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
+    SELECT a.ord, b.*, queued.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
       a.wrapped AS "repostOf", n.mentions, m.media, ${followersOf(sql, rows)} AS chunk,
-      (TABLE rung) ${sql.literal(mayName ? "OR EXISTS (SELECT FROM fresh_notices)" : "")} AS "mayHaveNotified"
-    FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord
-    JOIN told ON ${
-      sql.literal(rules.sharesOutboxRow ? "true" : "told.post_id = a.id")
+      (TABLE subscribers_notified) ${
+        sql.literal(mayName ? "OR EXISTS (SELECT FROM new_notifications)" : "")
+      } AS "mayHaveNotified"
+    FROM accepted a LEFT JOIN mentions_of_posts n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord
+    JOIN queued ON ${
+      sql.literal(rules.sharesOutboxRow ? "true" : "queued.post_id = a.id")
     } JOIN bumped b ON b.author = a.author`

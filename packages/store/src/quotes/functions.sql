@@ -42,7 +42,8 @@ CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
 CREATE FUNCTION notify_of_quotes(ids bigint[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
-  PERFORM quote_notify_each(:notification.quote, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)), array_agg(o.author), array_agg(q.post_id))
+  PERFORM quote_notify_each(:notification.quote, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)),
+    array_agg(o.author), array_agg(q.post_id))
   FROM quotes q
   CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
   CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
@@ -64,16 +65,16 @@ CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW
   WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
 
 -- Writes notifications about quotes by each reader's policy, with the outbox rows.
-CREATE FUNCTION quote_notify_each(what integer, others bigint[], privates boolean[], hearers bigint[], objects bigint[])
+CREATE FUNCTION quote_notify_each(of_kind integer, others bigint[], privates boolean[], receivers bigint[], objects bigint[])
 RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
-  WITH noticed AS (
+  WITH notified AS (
     INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
-    SELECT c.account, what, c.object, c.other, v.verdict = :policy.filter
-    FROM unnest(hearers, objects, others, privates) AS c (account, object, other, private)
-    CROSS JOIN LATERAL (SELECT CASE what WHEN :notification.quote THEN mention_verdict(c.account, c.other, c.object, NULL, c.private)
+    SELECT c.account, of_kind, c.object, c.other, v.verdict = :policy.filter
+    FROM unnest(receivers, objects, others, privates) AS c (account, object, other, private)
+    CROSS JOIN LATERAL (SELECT CASE of_kind WHEN :notification.quote THEN mention_verdict(c.account, c.other, c.object, NULL, c.private)
       ELSE notice_verdict(c.account, c.other, :notification.update::smallint, c.private) END OFFSET 0) AS v (verdict)
-    WHERE v.verdict < :policy.drop AND (what = :notification.quoted_update
+    WHERE v.verdict < :policy.drop AND (of_kind = :notification.quoted_update
       OR silences_group(c.account, (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = c.object LIMIT 1)) IS NOT TRUE)
     ORDER BY c.account, c.object
     ON CONFLICT (account, kind, object, from_account) DO UPDATE
@@ -82,12 +83,12 @@ BEGIN
     RETURNING n.id, n.account, n.from_account, n.filtered
   ), requested AS (
     INSERT INTO notification_requests (account, from_account)
-    SELECT DISTINCT account, from_account FROM noticed WHERE filtered ORDER BY 1, 2
+    SELECT DISTINCT account, from_account FROM notified WHERE filtered ORDER BY 1, 2
     ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
   )
   INSERT INTO outbox (owner, kind, payload, claimed_until)
   SELECT n.account, :outbox.Notify, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
-  FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM noticed WHERE NOT filtered GROUP BY account) n
+  FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM notified WHERE NOT filtered GROUP BY account) n
   CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
 END $$;
 

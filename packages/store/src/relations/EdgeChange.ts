@@ -84,7 +84,7 @@ export const edgeChanges = (sql: SqlClient.SqlClient, claimMillis: number) => sq
         sql`SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint FROM asked`
       )
     },
-    told AS (
+    queued AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       SELECT follower, ${taskKinds.Edge}, jsonb_build_object(
           'follower', follower::text, 'followerNo', follower_no, 'followerShard', follower_shard,
@@ -94,8 +94,8 @@ export const edgeChanges = (sql: SqlClient.SqlClient, claimMillis: number) => sq
       FROM numbered ORDER BY id RETURNING id, owner
     )
     SELECT follower, follower_no AS "followerNo", follower_shard AS "followerShard", followee_no AS "followeeNo", version,
-      edge_sequence AS sequence, follow_version AS "followVersion", told.id AS "outboxId"
-    FROM numbered JOIN told ON told.owner = follower`
+      edge_sequence AS sequence, follow_version AS "followVersion", queued.id AS "outboxId"
+    FROM numbered JOIN queued ON queued.owner = follower`
 
 /** `edgeChanges` for a CTE `pair` with at most one row, and without `active` and `ord`. */
 export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMillis: number) =>

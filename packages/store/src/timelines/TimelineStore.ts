@@ -65,12 +65,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             sql.literal(inExclusiveListText("follower", "followee"))
           }
         UNION ALL SELECT ${reader}, ${reader}
-      ), far AS MATERIALIZED (
+      ), boundary AS MATERIALIZED (
         SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
           SELECT e.id FROM f CROSS JOIN LATERAL (${entitled(sql`${order} LIMIT 1`)}) e ${order} LIMIT ${query.limit}
         ) nearest
       ), edge AS MATERIALIZED (
-        SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM far
+        SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM boundary
       )
       SELECT e.id, e.author_no AS "authorNo" FROM f CROSS JOIN LATERAL (
         ${

@@ -1,8 +1,8 @@
 -- Queues an event for each hook that wants it. What is not known to be private here is checked at the delivery.
-CREATE FUNCTION queue_webhooks(happened text, is_private boolean, who bigint, what bigint) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION queue_webhooks(of_event text, is_private boolean, who bigint, object_id bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO webhook_deliveries (hook, event, actor, object)
-  SELECT id, happened, who, what FROM webhooks WHERE enabled AND happened = ANY (events) AND (private OR NOT is_private);
+  SELECT id, of_event, who, object_id FROM webhooks WHERE enabled AND of_event = ANY (events) AND (private OR NOT is_private);
 END $$;
 
 -- Keeps an app's ids with the event of a deletion, since they may be erased before it is sent.

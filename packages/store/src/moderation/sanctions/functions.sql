@@ -82,9 +82,9 @@ CREATE FUNCTION people_behind(who bigint) RETURNS bigint[] LANGUAGE sql STABLE A
      THEN ARRAY(SELECT account FROM group_roles WHERE group_id = who AND role = 'owner') ELSE ARRAY[who] END $$;
 
 -- Queues a mail for those of the people whose accounts this datacenter owns.
-CREATE FUNCTION mail_about(people bigint[], what text, subject bigint) RETURNS void LANGUAGE sql AS $$
+CREATE FUNCTION mail_about(people bigint[], of_kind text, subject bigint) RETURNS void LANGUAGE sql AS $$
    INSERT INTO mails (kind, login, language, about)
-   SELECT what, a.username, coalesce(u.locale, a.default_language, 'en'), subject
+   SELECT of_kind, a.username, coalesce(u.locale, a.default_language, 'en'), subject
    FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
    WHERE a.id = ANY (people) AND NOT a.remote AND a.email IS NOT NULL $$;
 

@@ -1,0 +1,657 @@
+/** Generated from the functions.sql files by "npm run migrations". Do not edit. */
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+
+const statements = [
+  `SET LOCAL check_function_bodies = off`,
+  `DROP TRIGGER IF EXISTS notify_of_log_entry ON moderation_log`,
+  `DROP TRIGGER IF EXISTS cached_notifications_unread ON markers`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON scheduled_posts`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON mutes`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON login_methods`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON group_roles`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON filters`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON conversation_mutes`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON blocks`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON app_messages`,
+  `DROP TRIGGER IF EXISTS cached_notifications ON account_roles`,
+  `DROP TRIGGER IF EXISTS tell_of_log_entry ON moderation_log`,
+  `DROP FUNCTION IF EXISTS tell_of_log_entry()`,
+  `DROP FUNCTION IF EXISTS silences_group(bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS shows_staff_notification(bigint,smallint,bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS shows_own_notification(bigint,smallint,bigint)`,
+  `DROP FUNCTION IF EXISTS record_group_event(bigint,integer,bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS quote_notify_each(integer,bigint[],boolean[],bigint[],bigint[])`,
+  `DROP FUNCTION IF EXISTS queue_webhooks(text,boolean,bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS notify_audience(integer,bigint,bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS notify_about(bigint[],integer,bigint,bigint,text)`,
+  `DROP FUNCTION IF EXISTS notice_verdict(bigint,bigint,smallint,boolean)`,
+  `DROP FUNCTION IF EXISTS newcomer_verdict(bigint,bigint,bigint,boolean)`,
+  `DROP FUNCTION IF EXISTS mention_verdict(bigint,bigint,bigint,bigint,boolean)`,
+  `DROP FUNCTION IF EXISTS mail_about(bigint[],text,bigint)`,
+  `DROP FUNCTION IF EXISTS log_people(text,bigint[])`,
+  `DROP FUNCTION IF EXISTS log_cache_change(text,text)`,
+  `DROP FUNCTION IF EXISTS limited_verdict(bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS knows_newcomer(bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS hears(bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS gossip_answered(bigint,bigint,smallint)`,
+  `DROP FUNCTION IF EXISTS end_group_event(bigint,integer,bigint)`,
+  `DROP FUNCTION IF EXISTS crowd_allowance(bigint,boolean)`,
+  `DROP FUNCTION IF EXISTS cached_hearer_changed()`,
+  `CREATE OR REPLACE FUNCTION cached_receiver_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_notified_among(array_agg((to_jsonb(coalesce(NEW, OLD)) ->> name)::bigint)) FROM unnest(TG_ARGV) name;
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION crowd_allowance(receiver bigint, in_review boolean DEFAULT false)
+ RETURNS integer
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN 5 - count(*) FROM (
+    SELECT FROM newcomer_mentions WHERE recipient = receiver AND NOT held AND created_at > now() - interval '24 hours'
+      AND (in_crowd OR counted AND NOT in_review) AND is_active_newcomer(sender) LIMIT 5) shown;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION end_group_event(of_group bigint, of_kind integer, person bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = of_group AND active) THEN
+    UPDATE group_events SET withdrawn = true WHERE group_id = of_group AND account = person AND kind = of_kind AND NOT withdrawn;
+    RETURN;
+  END IF;
+  DELETE FROM group_events WHERE group_id = of_group AND account = person AND kind = of_kind;
+  IF of_kind = 14 THEN PERFORM record_group_event(of_group, 15, person, of_group); END IF;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION engagement_liked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO engagements (account, post_id, kind, more_accounts, more_posts)
+  SELECT accounts[1], posts[1], 1, nullif(accounts[2:], '{}'), nullif(posts[2:], '{}') FROM (
+    SELECT array_agg(account) AS accounts, array_agg(post_id) AS posts FROM (
+      SELECT account, post_id, (row_number() OVER () - 1) / 100 AS part FROM new_rows
+        WHERE post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+    ) numbered GROUP BY part
+  ) parts WHERE NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false');
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION engagement_liked_elsewhere()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    INSERT INTO engagements (account, post_id, kind)
+    SELECT * FROM (SELECT NEW.account, NEW.post_id, CASE WHEN NEW.active THEN 1 ELSE -1 END
+      WHERE is_remote(NEW.account) AND NEW.active <> coalesce(OLD.active, false)) AS e (account, post_id, kind)
+        WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+          AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    RETURN NULL;
+  END $function$`,
+  `CREATE OR REPLACE FUNCTION engagement_unliked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    INSERT INTO engagements (account, post_id, kind)
+    SELECT * FROM (SELECT OLD.account, OLD.post_id, -1) AS e (account, post_id, kind)
+      WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+        AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    RETURN NULL;
+  END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_answered(f bigint, e bigint, new_verdict smallint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  r remote_follows;
+  had_access boolean;
+BEGIN
+  SELECT * INTO r FROM remote_follows
+  WHERE follower = f AND followee = e AND active AND (answer_version, verdict) < (version, new_verdict) FOR NO KEY UPDATE;
+  IF NOT FOUND THEN RETURN; END IF;
+  had_access := gossip_verdict(r) = 2 OR (gossip_verdict(r) = 0 AND NOT r.asked);
+  UPDATE remote_follows SET answer_version = version, verdict = new_verdict WHERE follower = f AND followee = e RETURNING * INTO r;
+  PERFORM gossip_put(home_of(f), 6::smallint, e, gossip_answer(r));
+  IF had_access = (new_verdict = 2) THEN RETURN; END IF;
+  IF new_verdict = 2 AND NOT EXISTS (SELECT FROM groups WHERE account = e) THEN RETURN; END IF;
+  IF EXISTS (SELECT FROM accounts WHERE id = e AND disabled_at IS NULL) AND EXISTS (SELECT FROM accounts WHERE id = f AND NOT gone) THEN
+    INSERT INTO access_changes (kind, account, target, version, verdict) VALUES (6, e, f, r.version, new_verdict);
+  END IF;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_decide(f bigint, e bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  new_verdict smallint;
+  invited boolean;
+BEGIN
+  IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
+    RETURN;
+  END IF;
+  IF EXISTS (SELECT FROM groups WHERE account = e AND private)
+    AND NOT EXISTS (SELECT FROM gossip_datacenters WHERE number = home_of(f) AND answers_reads) THEN
+    PERFORM gossip_answered(f, e, 3::smallint);
+    RETURN;
+  END IF;
+  DELETE FROM group_invitations WHERE group_id = e AND account = f;
+  invited := FOUND;
+  SELECT CASE
+    WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN 3
+    WHEN invited THEN 2
+    WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited)
+      THEN 1 ELSE 2 END INTO new_verdict
+  FROM accounts a WHERE a.id = e;
+  PERFORM gossip_answered(f, e, coalesce(new_verdict, 3)::smallint);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  step integer := CASE WHEN visible THEN 1 ELSE -1 END;
+  edge follows; set_version bigint; edge_number bigint;
+BEGIN
+  INSERT INTO follows AS x (follower, followee, follower_no, followee_no, follower_shard, active, reblogs, notify, languages)
+  SELECT f, e, a.no, b.no, a.shard, visible, coalesce(q.reblogs, true), coalesce(q.notify, false), q.languages
+  FROM accounts a JOIN accounts b ON b.id = e LEFT JOIN follow_requests q ON q.account = f AND q.target = e WHERE a.id = f
+  ON CONFLICT (follower, followee) DO UPDATE SET active = visible, version = x.version + 1, id = excluded.id, created_at = now()
+  RETURNING x.* INTO edge;
+  UPDATE readers SET follow_version = follow_version + 1, following = following + step WHERE account = f
+  RETURNING follow_version INTO set_version;
+  UPDATE authors SET edge_sequence = edge_sequence + 1, followers = followers + step WHERE account = e
+  RETURNING edge_sequence INTO edge_number;
+  INSERT INTO gossip_marks (kind, key) VALUES (2, f) ON CONFLICT DO NOTHING;
+  INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (f, 3, jsonb_build_object(
+    'follower', f::text, 'followerNo', edge.follower_no, 'followerShard', edge.follower_shard, 'followee', e::text,
+    'followeeNo', edge.followee_no, 'active', visible, 'version', edge.version, 'sequence', edge_number,
+    'followVersion', set_version), clock_timestamp());
+  PERFORM gossip_tell_window(f, e, false);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_settle(f bigint, e bigint)
+ RETURNS integer
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  r remote_follows; v smallint; done integer := 0; visible boolean; pending boolean; needs_approval boolean;
+  was_following boolean := EXISTS (SELECT FROM follows WHERE follower = f AND followee = e AND active);
+  was_pending boolean := EXISTS (SELECT FROM follow_requests WHERE account = f AND target = e);
+  blocked boolean := EXISTS (SELECT FROM blocks WHERE (account = f AND target = e) OR (account = e AND target = f));
+BEGIN
+  IF is_remote(f) THEN PERFORM gossip_decide(f, e); END IF;
+  SELECT * INTO r FROM remote_follows WHERE follower = f AND followee = e;
+  IF NOT FOUND THEN RETURN 0; END IF;
+  v := gossip_verdict(r);
+  needs_approval := r.asked;
+  IF v = 0 AND r.active AND NOT r.asked AND NOT is_remote(f) THEN
+    needs_approval := EXISTS (SELECT FROM accounts WHERE id = e AND locked)
+      OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited);
+  END IF;
+  visible := r.active AND NOT blocked AND (v = 2 OR (v = 0 AND NOT needs_approval AND NOT is_remote(f)));
+  pending := r.active AND NOT blocked AND NOT visible AND v < 3 AND (v = 1 OR needs_approval);
+  IF visible <> was_following THEN
+    IF is_remote(f) THEN PERFORM gossip_far_edge(f, e, visible); ELSE PERFORM gossip_own_edge(f, e, visible); END IF;
+    done := done + CASE WHEN visible THEN 1 ELSE 2 END;
+  END IF;
+  IF pending AND NOT was_pending THEN
+    INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify, languages)
+    SELECT f, e, a.no, b.no, coalesce(x.reblogs, true), coalesce(x.notify, false), x.languages
+    FROM accounts a JOIN accounts b ON b.id = e LEFT JOIN follows x ON x.follower = f AND x.followee = e WHERE a.id = f;
+    done := done + 4;
+  ELSIF was_pending AND NOT pending THEN
+    DELETE FROM follow_requests WHERE account = f AND target = e;
+    done := done + 8;
+  END IF;
+  RETURN done;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION group_post_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  target bigint := NEW.parts ->> 'group';
+  task smallint := CASE WHEN TG_OP = 'INSERT' THEN 0 WHEN NEW.deleted_at IS NOT NULL THEN 1 ELSE 2 END;
+BEGIN
+  IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
+  IF is_in_private_group(NEW.visibility, NEW.parts) AND task = 1 THEN
+    UPDATE media SET group_id = target WHERE id IN (SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(NEW.media) m);
+  ELSIF is_in_private_group(NEW.visibility, NEW.parts) THEN
+    DELETE FROM post_mentions WHERE post_id = NEW.id;
+    UPDATE post_tags SET visibility = NEW.visibility WHERE post_id = NEW.id AND visibility <> NEW.visibility;
+  END IF;
+  IF task <> 0 THEN
+    INSERT INTO post_changes (post_id, author, kind)
+      VALUES (NEW.id, target, CASE task WHEN 1 THEN 2 ELSE 3 END);
+  END IF;
+  INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+  SELECT account, task, NEW.id,
+    jsonb_build_object('replyTo', NULL, 'repostOf', NULL, 'visibility', visibility_number('private')), clock_timestamp()
+  FROM authors WHERE account = target;
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION group_request_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  of_group bigint := coalesce(NEW.target, OLD.target);
+BEGIN
+  IF is_remote(of_group) OR NOT EXISTS (SELECT FROM groups WHERE account = of_group) THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(of_group, 14, NEW.account, NEW.account);
+  ELSIF NOT EXISTS (SELECT FROM follow_requests WHERE account = OLD.account AND target = of_group) THEN
+    PERFORM end_group_event(of_group, 14, OLD.account);
+  END IF;
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION hears(receiver bigint, other bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN receiver <> other AND NOT is_remote(receiver) AND EXISTS (SELECT FROM authors WHERE account = other AND NOT disabled)
+    AND NOT EXISTS (SELECT FROM blocks WHERE (account, target) IN ((receiver, other), (other, receiver)))
+    AND NOT EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = other AND m.notifications
+      AND (m.expires_at IS NULL OR m.expires_at > now()));
+END $function$`,
+  `CREATE OR REPLACE FUNCTION knows_newcomer(receiver bigint, other bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active)
+    OR EXISTS (SELECT FROM notification_requests WHERE account = receiver AND from_account = other AND accepted)
+    OR EXISTS (
+      SELECT FROM (
+        SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
+      ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION limited_verdict(receiver bigint, other bigint)
+ RETURNS smallint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active)
+      OR EXISTS (SELECT FROM notification_requests WHERE account = receiver AND from_account = other AND accepted) THEN
+    RETURN 0;
+  END IF;
+  RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = receiver), 1);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION log_cache_change(of_kind text, changed text)
+ RETURNS void
+ LANGUAGE plpgsql
+ STRICT
+AS $function$
+DECLARE
+  rows_max CONSTANT int := 50000;
+  written int := coalesce(nullif(current_setting('rookery.cache_changes', true), ''), '0');
+  newest bigint;
+BEGIN
+  IF written > rows_max OR current_setting('rookery.cache_change', true) = of_kind || ' ' || changed THEN RETURN; END IF;
+  PERFORM set_config('rookery.cache_changes', (written + 1)::text, true),
+    set_config('rookery.cache_change', of_kind || ' ' || changed, true);
+  INSERT INTO cache_changes (kind, key) VALUES (CASE WHEN written < rows_max THEN of_kind ELSE 'all' END, changed)
+    RETURNING id INTO newest;
+  -- At a stricter isolation level, a concurrent pruning would fail the writer's transaction.
+  IF newest % 250 = 0 AND current_setting('transaction_isolation') = 'read committed' THEN
+    PERFORM prune_cache_changes(newest - rows_max);
+  END IF;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION log_people(of_kind text, people bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+ STRICT
+AS $function$
+BEGIN
+  FOR i IN 1..cardinality(people) BY 50 LOOP
+    PERFORM log_cache_change(of_kind, array_to_string(people[i:i + 49], ' '));
+  END LOOP;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION mail_about(people bigint[], of_kind text, subject bigint)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+   INSERT INTO mails (kind, login, language, about)
+   SELECT of_kind, a.username, coalesce(u.locale, a.default_language, 'en'), subject
+   FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
+   WHERE a.id = ANY (people) AND NOT a.remote AND a.email IS NOT NULL $function$`,
+  `CREATE OR REPLACE FUNCTION mention_verdict(receiver bigint, other bigint, post bigint, thread bigint, private boolean)
+ RETURNS smallint
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  result smallint := notice_verdict(receiver, other, 4::smallint, private);
+  was_held boolean;
+BEGIN
+  IF result = 2 AND NOT (private AND hears(receiver, other)) THEN RETURN 2; END IF;
+  IF EXISTS (SELECT FROM restrictions WHERE account = other AND limited) THEN
+    result := greatest(result, limited_verdict(receiver, other));
+  END IF;
+  IF private THEN
+    SELECT filtered INTO was_held FROM notifications WHERE account = receiver AND kind = 4 AND object = post
+      AND from_account BETWEEN other AND other ORDER BY from_account LIMIT 1;
+    IF FOUND THEN RETURN was_held::int; END IF;
+  END IF;
+  IF result = 0 THEN result := newcomer_verdict(receiver, other, post, private); END IF;
+  IF result = 0 OR NOT private THEN RETURN result; END IF;
+  IF EXISTS (SELECT FROM account_roles WHERE account = other) AND NOT EXISTS (SELECT FROM groups WHERE account = receiver)
+      OR has_messaged(receiver, other, thread) THEN
+    RETURN keeps_out(receiver, other)::int;
+  END IF;
+  RETURN result;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION newcomer_verdict(receiver bigint, other bigint, post bigint, private boolean DEFAULT false)
+ RETURNS smallint
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  is_to_staff boolean;
+  is_exempt boolean := false;
+  is_counted boolean := false;
+  is_in_crowd boolean := false;
+  is_held boolean;
+BEGIN
+  IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN 0; END IF;
+  IF knows_newcomer(receiver, other) THEN RETURN 0; END IF;
+  SELECT held INTO is_held FROM newcomer_mentions WHERE sender = other AND recipient = receiver AND post_id = post;
+  IF FOUND THEN RETURN is_held::int; END IF;
+
+  is_to_staff := EXISTS (SELECT FROM account_roles WHERE account = receiver);
+  IF is_to_staff AND private
+      AND NOT EXISTS (SELECT FROM newcomer_mentions WHERE sender = other AND recipient = receiver AND is_message) THEN
+    is_exempt := (other >= surge_first_id()) IS NOT TRUE;
+  END IF;
+  IF NOT is_exempt AND (is_to_staff OR is_newcomer(receiver)) THEN
+    is_in_crowd := joined_in_crowd(other);
+    is_exempt := NOT is_in_crowd;
+  END IF;
+  IF NOT is_exempt THEN
+    SELECT count(*) FILTER (WHERE recipient = receiver) < 5
+      AND count(DISTINCT recipient) FILTER (WHERE recipient <> receiver) < 5
+    INTO is_counted FROM newcomer_mentions m WHERE sender = other AND counted AND created_at > now() - interval '24 hours'
+      AND NOT EXISTS (SELECT FROM accounts WHERE id = m.recipient AND disabled_at IS NOT NULL OFFSET 0);
+  END IF;
+  IF is_counted THEN
+    is_in_crowd := is_in_crowd OR joined_in_crowd(other);
+    is_held := is_in_crowd AND crowd_allowance(receiver) = 0;
+  ELSE
+    is_held := NOT is_exempt;
+  END IF;
+  INSERT INTO newcomer_mentions (sender, recipient, post_id, held, in_crowd, counted, is_message)
+  VALUES (other, receiver, post, is_held, is_in_crowd, is_counted, private IS TRUE) ON CONFLICT DO NOTHING;
+  RETURN is_held::int;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION notice_verdict(receiver bigint, other bigint, of_kind smallint, private boolean)
+ RETURNS smallint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  policy notification_policies;
+  result smallint := 0;
+  followed boolean;
+BEGIN
+  IF of_kind = 7 AND receiver = other THEN RETURN 0; END IF;
+  IF NOT hears(receiver, other) THEN RETURN 2; END IF;
+  IF of_kind IN (5, 6, 7) THEN RETURN 0; END IF;
+  IF NOT EXISTS (SELECT FROM notification_policies WHERE account = receiver)
+      AND NOT EXISTS (SELECT FROM safety_modes WHERE account = receiver AND ends_at > now()) THEN
+    RETURN 0;
+  END IF;
+  SELECT * INTO policy FROM notification_policies WHERE account = receiver;
+  IF EXISTS (SELECT FROM notification_requests WHERE account = receiver AND from_account = other AND accepted) THEN
+    RETURN keeps_out(receiver, other)::int;
+  END IF;
+  followed := EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active);
+  IF NOT followed THEN
+    result := policy.not_following;
+    IF private THEN result := greatest(result, policy.private_mentions); END IF;
+    IF policy.new_accounts > result AND to_timestamp(((other >> 22) + 1735689600000) / 1000.0) > now() - interval '30 days' THEN
+      result := policy.new_accounts;
+    END IF;
+  END IF;
+  IF policy.not_followers > result AND of_kind <> 2 AND
+    NOT EXISTS (SELECT FROM follows WHERE follower = other AND followee = receiver AND active) THEN
+    result := policy.not_followers;
+  END IF;
+  RETURN greatest(result, keeps_out(receiver, other)::int);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION notify_about(people bigint[], of_kind integer, subject bigint, sender bigint, of_group text)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+     WITH made AS (
+       INSERT INTO notifications (account, kind, object, from_account, group_key)
+       SELECT id, of_kind, -subject, sender, of_group FROM accounts WHERE id = ANY (people) AND NOT remote ORDER BY id
+       ON CONFLICT DO NOTHING RETURNING id, account
+     )
+     INSERT INTO outbox (owner, kind, payload, claimed_until)
+     SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(made.id::text)), clock_timestamp()
+     FROM made JOIN accounts a ON a.id = made.account $function$`,
+  `CREATE OR REPLACE FUNCTION notify_audience(of_kind integer, post bigint, sender bigint, of_group bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  work notification_fanouts := (post, of_kind, sender, of_group, 9223372036854775807, now(), 0);
+  room integer := coalesce(nullif(current_setting('rookery.audience_room', true), '')::int, 200);
+  part record := audience_slice(work, room + 1);
+  must_wait boolean := cardinality(part.places) > room;
+BEGIN
+  IF part.places IS NULL THEN RETURN false; END IF;
+  IF of_kind <> 6 AND NOT must_wait THEN
+    must_wait := EXISTS (SELECT FROM notification_fanouts WHERE post_id = post AND kind IN (5, of_kind));
+  END IF;
+  IF must_wait THEN
+    INSERT INTO notification_fanouts VALUES (post, of_kind, sender, of_group, part.places[1])
+    ON CONFLICT (post_id, kind) DO UPDATE SET next_place = excluded.next_place, created_at = now();
+    RETURN false;
+  END IF;
+  PERFORM set_config('rookery.audience_room', (room - cardinality(part.places))::text, true);
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
+  FROM notify_slice(work, part.people, part.objects) n
+  CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
+  RETURN FOUND;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION notify_of_log_entry()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     person bigint;
+   BEGIN
+     IF NEW.action = 'change_role' THEN
+       PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
+       PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
+       RETURN NULL;
+     END IF;
+     FOR person IN SELECT account FROM group_roles
+       WHERE group_id = NEW.account AND role = 'owner' AND account IS DISTINCT FROM NEW.actor
+     LOOP
+       PERFORM notify_about(ARRAY[person], 25, NEW.id, person, NULL);
+       PERFORM mail_about(ARRAY[person], 'group-deleted', NEW.id);
+     END LOOP;
+     RETURN NULL;
+   END $function$`,
+  `CREATE OR REPLACE FUNCTION notify_of_marking(m important_posts)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  people bigint[] := ARRAY(
+    SELECT follower FROM follows
+    WHERE followee = m.group_id AND active AND follower <> m.marked_by AND NOT is_remote(follower)
+      AND NOT silences_group(follower, m.group_id)
+      AND (hears(follower, m.author) OR NOT EXISTS (SELECT FROM authors WHERE account = m.author)));
+BEGIN
+  WITH renewed AS (
+    UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false,
+      merged = CASE WHEN n.kind = 6 OR 6 = ANY (n.merged)
+        THEN n.merged ELSE n.merged || 6::smallint END
+    WHERE n.account = ANY (people) AND n.kind IN (4, 6, 11)
+      AND n.object = m.post_id AND n.from_account = m.author
+      AND NOT n.withdrawn AND NOT n.filtered
+    RETURNING n.id, n.account
+  ), made AS (
+    INSERT INTO notifications (account, kind, object, from_account)
+    SELECT person, 6, m.post_id, m.author FROM unnest(people) person
+    WHERE person NOT IN (SELECT account FROM renewed) ORDER BY person
+    ON CONFLICT DO NOTHING RETURNING id, account
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
+  FROM (TABLE renewed UNION ALL TABLE made) n JOIN accounts a ON a.id = n.account;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION notify_of_quotes(ids bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
+  PERFORM quote_notify_each(11, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)),
+    array_agg(o.author), array_agg(q.post_id))
+  FROM quotes q
+  CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
+  CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
+  WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (is_open(p.visibility)
+    OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = q.post_id OFFSET 0)
+    OR (is_followers_only(p.visibility)
+      AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
+  HAVING count(*) > 0;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION post_moderated()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     of_group bigint;
+   BEGIN
+     IF is_remote(NEW.post_id) OR current_setting('rookery.applying', true) = 'moderation_log' THEN RETURN NULL; END IF;
+     SELECT (parts ->> 'group')::bigint INTO of_group FROM posts WHERE id = NEW.post_id;
+     IF of_group IS NOT NULL AND NEW.actor IS NOT NULL AND (NOT EXISTS (SELECT FROM account_roles WHERE account = NEW.actor)
+         OR EXISTS (SELECT FROM group_roles WHERE group_id = of_group AND account = NEW.actor)) THEN
+       PERFORM record_group_event(of_group, 17, NEW.account, of_group);
+     ELSE
+       INSERT INTO sanctions (account, kind, actor, posts, notify, mail)
+       SELECT id, 'delete_statuses', NEW.actor, ARRAY[NEW.post_id], true, disabled_at IS NULL AND NOT EXISTS (
+         SELECT FROM sanctions WHERE account = NEW.account AND kind = 'delete_statuses' AND mail
+           AND created_at > now() - interval '1 hour')
+       FROM accounts WHERE id = NEW.account;
+     END IF;
+     RETURN NULL;
+   END $function$`,
+  `CREATE OR REPLACE FUNCTION queue_webhooks(of_event text, is_private boolean, who bigint, object_id bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO webhook_deliveries (hook, event, actor, object)
+  SELECT id, of_event, who, object_id FROM webhooks WHERE enabled AND of_event = ANY (events) AND (private OR NOT is_private);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION quote_notify_each(of_kind integer, others bigint[], privates boolean[], receivers bigint[], objects bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  WITH notified AS (
+    INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
+    SELECT c.account, of_kind, c.object, c.other, v.verdict = 1
+    FROM unnest(receivers, objects, others, privates) AS c (account, object, other, private)
+    CROSS JOIN LATERAL (SELECT CASE of_kind WHEN 11 THEN mention_verdict(c.account, c.other, c.object, NULL, c.private)
+      ELSE notice_verdict(c.account, c.other, 5::smallint, c.private) END OFFSET 0) AS v (verdict)
+    WHERE v.verdict < 2 AND (of_kind = 12
+      OR silences_group(c.account, (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = c.object LIMIT 1)) IS NOT TRUE)
+    ORDER BY c.account, c.object
+    ON CONFLICT (account, kind, object, from_account) DO UPDATE
+      SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
+      WHERE n.kind = 12
+    RETURNING n.id, n.account, n.from_account, n.filtered
+  ), requested AS (
+    INSERT INTO notification_requests (account, from_account)
+    SELECT DISTINCT account, from_account FROM notified WHERE filtered ORDER BY 1, 2
+    ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
+  FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM notified WHERE NOT filtered GROUP BY account) n
+  CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION record_group_event(of_group bigint, of_kind integer, person bigint, other bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM groups WHERE account = of_group) THEN RETURN; END IF;
+  UPDATE group_events SET withdrawn = false
+  WHERE group_id = of_group AND account = person AND kind = of_kind AND sender = other AND withdrawn
+    AND created_at > now() - interval '1 day';
+  IF FOUND THEN RETURN; END IF;
+  DELETE FROM group_events WHERE group_id = of_group AND account = person AND kind = of_kind AND kind <> 17;
+  INSERT INTO group_events (group_id, kind, account, sender) VALUES (of_group, of_kind, person, other);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION shows_own_notification(receiver bigint, of_kind smallint, subject bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF of_kind = 18 THEN
+    RETURN EXISTS (SELECT FROM reports WHERE id = subject AND resolved_at IS NOT NULL)
+      OR EXISTS (SELECT FROM group_reports WHERE report = subject AND resolved);
+  END IF;
+  RETURN of_kind < 18 AND EXISTS (
+    SELECT FROM group_events e JOIN authors g ON g.account = e.group_id AND NOT g.disabled
+    WHERE e.id = subject AND NOT e.withdrawn AND NOT silences_group(receiver, e.group_id)
+      AND (e.sender = e.group_id OR hears(receiver, e.sender))
+      AND (e.kind <> 14 OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = receiver)
+        AND EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = e.group_id AND active)));
+END $function$`,
+  `CREATE OR REPLACE FUNCTION shows_staff_notification(receiver bigint, of_kind smallint, subject bigint, sender bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN of_kind = 10 OR (of_kind IN (8, 9)
+    AND EXISTS (SELECT FROM accounts WHERE id = receiver AND (admin OR role IS NOT NULL))
+    AND (has_second_factor(receiver) OR NOT needs_second_factor(receiver))
+    AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
+    AND (of_kind <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
+END $function$`,
+  `CREATE OR REPLACE FUNCTION silences_group(receiver bigint, of_group bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM blocks WHERE account = receiver AND target = of_group)
+    OR EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = of_group AND m.notifications
+      AND (m.expires_at IS NULL OR m.expires_at > now()));
+END $function$`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account', 'target')`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION notify_of_log_entry()`
+]
+
+export default Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.forEach(statements, (text) => sql.unsafe(text), { discard: true })
+)
