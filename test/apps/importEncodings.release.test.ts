@@ -2,7 +2,7 @@
 import { assert, inject, it } from "@effect/vitest"
 import { AppStore } from "@rookery/store/apps/AppStore"
 import * as Client from "@rookery/store/db/Client"
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"

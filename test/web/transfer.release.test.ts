@@ -1,6 +1,6 @@
 /** Tests in a real browser that the files of one person's download can be imported by another. */
 import { assert, describe, it } from "@effect/vitest"
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import { readFile } from "node:fs/promises"
 import { inflateRawSync } from "node:zlib"
 import { seriousProblems } from "./Accessibility.ts"

@@ -1,5 +1,5 @@
 import { lineOf } from "@rookery/domain/tables/CsvWriter"
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import { MastoHttpError } from "masto"
 import { afterEach, describe, expect, it, vi } from "vitest"
 import type { Api } from "../src/api/Api.ts"

@@ -2,7 +2,7 @@
 import { assert, describe, expect, inject, it } from "@effect/vitest"
 import * as PastIds from "@rookery/domain/ids/PastIds"
 import { awkwardText } from "@rookery/testkit/AwkwardText"
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Result } from "effect"
 import * as Formats from "../../../src/admin/imports/Formats.ts"

@@ -1,4 +1,4 @@
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import { gzipSync } from "node:zlib"
 import { expect, it } from "vitest"
 import { decode, isKnown, makeDecoder, NotText } from "../../src/text/Encoding.ts"

@@ -1,6 +1,6 @@
 /** Tests that bad input gets a 4xx with the contract's error body, and never a 5xx or a stack trace. */
 import { assert, describe, it } from "@effect/vitest"
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import { Effect } from "effect"
 import { connect } from "node:net"
 import { problems } from "../fixtures/Contract.ts"

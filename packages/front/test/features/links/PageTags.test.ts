@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import * as Links from "@rookery/domain/links/Links"
-import { legacyNames } from "@rookery/testkit/LegacyNames"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import * as PageTags from "../../../src/features/links/PageTags.ts"
 
 const read = (page: string | Buffer, type = "text/html") =>
