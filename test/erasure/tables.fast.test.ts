@@ -9,6 +9,7 @@ import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { readFileSync } from "node:fs"
+import { movedKeys } from "./MovedKeys.ts"
 import * as SampleRows from "./SampleRows.ts"
 
 const database = Layer.unwrap(
@@ -20,8 +21,12 @@ const namesOfPeople = ["account", "accounts", "actor", "author", "email", "follo
 
 const nameOf = ({ name, table }) => `${table}.${name}`
 const erasureOf = (table) => Catalog.tables[table].erasure
-const ownerOf = (table) => erasureOf(table)?.deletedBy
+const ownerOf = (table) => Catalog.tables[table].owner
 const tableNames = Object.keys(Catalog.tables)
+const personalColumns = Catalog.entries.flatMap(({ personal }) => personal)
+const describedColumns = Catalog.entries.flatMap(({ name, personal, technical }) =>
+  [...personal.map(({ column }) => column), ...technical].map((column) => `${name}.${column}`)
+)
 
 const person = 1
 const successor = 2
@@ -48,9 +53,9 @@ const fill = Effect.fnUntraced(function*(tables) {
 it.live("the catalogue has every column once, and says how each table about people is erased", () =>
   Effect.gen(function*() {
     const columns = yield* SampleRows.readColumns
-    assert.deepStrictEqual(Catalog.allColumns.toSorted(), columns.map(nameOf).sort(), "see packages/store/src/catalog")
+    assert.deepStrictEqual(describedColumns.toSorted(), columns.map(nameOf).sort(), "see packages/store/src/catalog")
     const aboutPeople = columns.filter(({ name, refersToAccounts, table }) =>
-      refersToAccounts || namesOfPeople.includes(name) || Catalog.tables[table].personal !== undefined
+      refersToAccounts || namesOfPeople.includes(name) || Catalog.tables[table].personal.length > 0
     )
     const unerased = aboutPeople.filter(({ table }) => erasureOf(table) === undefined)
     assert.deepStrictEqual(unerased.map(nameOf).sort(), ["graph_runs.accounts", "mail_server.username"])
@@ -58,6 +63,51 @@ it.live("the catalogue has every column once, and says how each table about peop
     assert.deepStrictEqual(texts.filter(({ table }) => erasureOf(table) === "onlyIds").map(nameOf), [])
     assert.includeMembers(tableNames, tableNames.flatMap((table) => erasureOf(table)?.erasedWith ?? []))
   }).pipe(Effect.provide(database)))
+
+it.live("what the catalogue says about keys and indexes is true", () =>
+  Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const indexes = yield* sql`
+      SELECT indrelid::regclass::text AS "table", indisunique AND indpred IS NULL AS "isUnique", indpred IS NOT NULL AS "isPartial",
+        ARRAY(SELECT pg_get_indexdef(indexrelid, n, true) FROM generate_series(1, indnkeyatts) n) AS columns FROM pg_index`
+    const numbered = yield* sql`
+      SELECT table_name || '.' || column_name FROM information_schema.columns
+      WHERE is_identity = 'YES' OR column_default ~ 'nextval|global_id'`.values
+    const withoutIndex = Catalog.entries.flatMap(({ inSteps, name }) =>
+      inSteps.filter(([column, next = column, condition]) =>
+        !indexes.some(({ columns, isPartial, table }) =>
+          table === name && columns[0] === column && columns.slice(0, 2).includes(next) &&
+          isPartial === (condition !== undefined)
+        )
+      ).map((index) => `${name}: ${index.join()}`)
+    )
+    assert.deepStrictEqual(withoutIndex, [])
+
+    // A page ends after a value of `order`, so rows that share that value would be lost.
+    const paged = Catalog.entries.filter(({ file, name }) => OwnData.tables.has(name) || (file && !file.select))
+    const ambiguous = paged.filter(({ name, order, owner }) =>
+      !numbered.flat().includes(`${name}.${order}`) &&
+      !indexes.some(({ columns, isUnique, table }) =>
+        table === name && isUnique && columns.every((column) => column === owner || column === order)
+      )
+    )
+    // All lists travel as one row. Only one marker moves. A post has one key.
+    assert.sameMembers(ambiguous.map(({ name }) => name), ["lists", "markers", "write_keys"])
+
+    const named = Catalog.entries.flatMap(({ keptUnder = {}, name, parent }) => [
+      ...Object.keys(keptUnder).map((column) => `${name}.${column}`),
+      ...parent ? [`${parent[0]}.id`, `${name}.${parent[1]}`] : []
+    ])
+    assert.includeMembers(describedColumns, named)
+  }).pipe(Effect.provide(database)))
+
+it("a table of an account's rows says what a move does with them, unless the new account can start without", () => {
+  const withoutRule = Catalog.entries.filter(({ owner, personal }) => owner && personal.length === 0)
+  const fresh = `account_removals account_roles app_undos attributions authors for_you_lists for_you_rankings
+    for_you_seen for_you_seen_parts group_events group_joins inviter_follows mail_progress post_mentions private_mentions
+    readers sign_up_decisions`
+  assert.includeMembers(Catalog.wordsOf(fresh), withoutRule.map(({ name }) => name))
+})
 
 it("the manual names each exception to erasure", () => {
   const manual = readFileSync(new URL("../../docs/community/deletion.md", import.meta.url), "utf8")
@@ -80,6 +130,15 @@ it.live("deleting an account deletes the rows that the catalogue says", () =>
     assert.deepStrictEqual(yield* withRows, [])
   }).pipe(Effect.provide(database)))
 
+it.live("a move has the tables and keys that release 0.11 sends and reads", () =>
+  Effect.gen(function*() {
+    const sql = yield* fill(OwnData.tables.keys())
+    for (const [table, keys] of Object.entries(movedKeys)) {
+      const [row] = yield* sql.unsafe(OwnData.tables.get(table).read, [BigInt(person)])
+      assert.sameMembers(Object.keys(row), Catalog.wordsOf(`place ${keys}`), table)
+    }
+  }).pipe(Effect.provide(database)))
+
 it.live("a move copies exactly the personal columns that the catalogue says", () =>
   Effect.gen(function*() {
     const sql = yield* fill(OwnData.tables.keys())
@@ -96,8 +155,8 @@ it.live("a move copies exactly the personal columns that the catalogue says", ()
       assert.lengthOf(after, 1, table)
       const isCopied = (column) =>
         column === owner || JSON.stringify(before.row[column]) === JSON.stringify(after[0].row[column])
-      copied.push(...Catalog.personalColumns.filter((one) => one.table === table && isCopied(one.column)))
+      copied.push(...personalColumns.filter((one) => one.table === table && isCopied(one.column)))
     }
     const namesOf = (columns) => columns.map(({ column, table }) => `${table}.${column}`).sort()
-    assert.deepStrictEqual(namesOf(copied), namesOf(Catalog.personalColumns.filter(({ move }) => move === "copied")))
+    assert.deepStrictEqual(namesOf(copied), namesOf(personalColumns.filter(({ move }) => move === "copied")))
   }).pipe(Effect.provide(database)))

@@ -3,11 +3,13 @@
  * moving.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import type * as Catalog from "@rookery/store/catalog/Catalog"
 import { int8s } from "@rookery/store/db/Statement"
 import { reloadWindow } from "@rookery/store/timelines/WindowReload"
 import { Effect } from "effect"
 import type { SqlError } from "effect/sql"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
+import * as Columns from "./Columns.ts"
 import * as Step from "./Step.ts"
 
 interface Table {
@@ -21,34 +23,31 @@ interface Table {
 }
 
 /** The old row stays, since the posts of the former account do. */
-const copied = (table: string, columns: string, values: string): Table => ({
-  columns: ["account", "target"],
+const copied = (table: Catalog.Entry): Table => ({
+  columns: [table.owner!, "target"],
   write: ({ sql }, { former, successor }, owners) => sql`
-      INSERT INTO ${sql(table)} (account, target, ${sql.literal(columns)}) SELECT r.account, s.id, ${
-        sql.literal(values)
-      }
-      FROM ${sql(table)} r JOIN accounts s ON s.id = ${successor} WHERE r.target = ${former} AND r.account = ANY(${
-        int8s(owners)
-      }) ON CONFLICT DO NOTHING`
+      ${sql.literal(Columns.insert(table))}
+      FROM ${sql(table.name)} r JOIN accounts a ON a.id = r.${sql(table.owner!)} JOIN accounts t ON t.id = ${successor}
+      WHERE r.target = ${former} AND r.${sql(table.owner!)} = ANY(${int8s(owners)}) ON CONFLICT DO NOTHING`
 })
 
 /** Home timelines in memory must learn of the new row. */
-const hiding = ({ columns, write }: Table): Table => ({
-  columns,
+const hiding = (table: Catalog.Entry): Table => ({
+  ...copied(table),
   write: (context, move, owners) =>
     Effect.andThen(
-      write(context, move, owners),
+      copied(table).write(context, move, owners),
       context.sql`SELECT count(gossip_tell_window(id, ${move.successor}, true)) FROM unnest(${int8s(owners)}) id`
     )
 })
 
-const endorsements: Table = {
+const endorsements = (): Table => ({
   columns: ["account", "target"],
   write: ({ sql }, { former, successor }, owners) => sql`
       UPDATE endorsements r SET target = s.id, target_no = s.no FROM accounts s
       WHERE s.id = ${successor} AND r.target = ${former} AND r.account = ANY(${int8s(owners)})
         AND NOT EXISTS (SELECT FROM endorsements o WHERE o.account = r.account AND o.target = s.id)`
-}
+})
 
 const listMembers: Table = {
   columns: ["owner", "account"],
@@ -64,20 +63,12 @@ const listMembers: Table = {
   })
 }
 
-const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
-  blocks: hiding(copied("blocks", "account_no, target_no", "r.account_no, s.no")),
-  mutes: hiding(
-    copied(
-      "mutes",
-      "account_no, target_no, notifications, expires_at",
-      "r.account_no, s.no, r.notifications, r.expires_at"
-    )
-  ),
-  account_notes: copied("account_notes", "note", "r.note"),
-  dismissed_suggestions: copied("dismissed_suggestions", "target_no", "s.no"),
-  endorsements,
-  list_members: listMembers
-}))
+const special: Readonly<Record<string, typeof copied>> = { blocks: hiding, mutes: hiding, endorsements }
+
+const tables: ReadonlyMap<string, Table> = new Map([
+  ...Columns.tables.filter(Columns.isAboutOthers).map((one) => [one.name, (special[one.name] ?? copied)(one)] as const),
+  ["list_members", listMembers]
+])
 
 /** Handles the rows of the next people of this datacenter. */
 export const step = Step.make(

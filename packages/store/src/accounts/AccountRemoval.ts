@@ -3,6 +3,8 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { standInPrefix } from "@rookery/domain/posts/ExternalIds"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
+import * as Catalog from "../catalog/Catalog.ts"
+import type { Index } from "../catalog/Table.ts"
 import { int8s, operation, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import * as InvitationErasure from "../erasure/InvitationErasure.ts"
@@ -192,14 +194,8 @@ const requestKeys = (sql: SqlClient.SqlClient, id: AccountId): Step => {
   )
 }
 
-/**
- * `column` names the account. `order` is the next column of its index, if it has one. The condition `which` lets Postgres
- * use a partial index.
- */
-type Rows = readonly [table: string, column: string, order?: string | undefined, which?: string]
-
-const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, rows: Rows): Step => {
-  const [table, column, order = column, which = "true"] = rows
+const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, table: string, index: Index): Step => {
+  const [column, order = column, which = "true"] = index
   return continuing((from) => sql`
     DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
       SELECT ctid FROM ${sql(table)} WHERE ${sql(column)} = ${id} AND ${sql.literal(which)} AND ${sql(order)} >= ${from}
@@ -220,40 +216,14 @@ const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>
     (rows) => rows.length
   )
 
-/** Tables that can have many rows of one account. Rows in other tables go with the account row. */
-const manyOf: ReadonlyArray<Rows> = [
-  ["follows", "follower", "followee"],
-  ["follows", "followee", "id", "active"],
-  ["follows", "followee", undefined, "NOT active"],
-  ["pins", "account"],
-  ["safety_modes", "account"],
-  ["group_removals", "account"],
-  ["announcement_reactions", "account"],
-  ["post_mentions", "account", "post_id"],
-  ["private_mentions", "account", "author"],
-  ["conversations", "account", "thread"],
-  ["notifications", "account", "id"],
-  ["notification_requests", "account", "id"],
-  ["blocks", "account"],
-  ["blocks", "target", "account"],
-  ["mutes", "account"],
-  ["mutes", "target"],
-  ["follow_requests", "account"],
-  ["follow_requests", "target", "id"],
-  ["endorsements", "account"],
-  ["endorsements", "target"],
-  ["account_notes", "account"],
-  ["account_notes", "target"],
-  ["list_members", "account", "owner"],
-  ["app_undos", "account"]
-]
-
 const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
   Effect.gen(function*() {
     yield* drain(name, postTexts(sql, id))
     yield* drain(name, requestKeys(sql, id))
     yield* drain(name, conversations(sql, id))
-    for (const rows of manyOf) yield* drain(name, rowsOfAccount(sql, id, rows))
+    for (const table of Catalog.entries) {
+      for (const index of table.inSteps) yield* drain(name, rowsOfAccount(sql, id, table.name, index))
+    }
     yield* operation(name, InvitationErasure.erase(sql, id))
     const gone = yield* operation(name, sql`DELETE FROM accounts WHERE id = ${id} RETURNING 1`)
     return gone.length > 0

@@ -44,14 +44,17 @@ export const accountTables: Tables = {
   former_usernames: {
     purpose: "The names that accounts had before a rename, which stay taken.",
     bound: "perAccount",
+    order: "id",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "username redirects", move: "otherStep", download: "former_usernames.json" }],
+    file: { name: "former_usernames.json", about: "your earlier usernames, and whether they lead to you" },
     technical: "id account username_key"
   },
   retired_usernames: {
     purpose: "The names of deleted accounts, which stay taken.",
     bound: "forGood",
     erasure: { keptAs: "a username" },
+    keptUnder: { account: "the name stays taken" },
     technical: "key username account retired_at"
   }
 }

@@ -11,7 +11,7 @@ export const appTables: Tables = {
   app_accounts: {
     purpose: "Links an app's id for a person to the account. Of a deleted account, only the hash stays.",
     bound: "forGood",
-    erasure: { deletedBy: "account" },
+    erasure: { keptAs: "hashes of an app's ids" },
     personal: [{ columns: "external_id", move: "preventsMove", download: "belongsToApp" }],
     technical: "app id_hash account"
   },
@@ -42,7 +42,7 @@ export const appTables: Tables = {
     purpose:
       "The likes, reposts, follows of feeds, blocks, mutes and profile pictures that an app's people took back, which no import restores.",
     bound: "forGood",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account"]] },
     technical: "account kind key"
   }
 }

@@ -1,9 +1,8 @@
 /**
- * The catalogue of tables: the purpose and bound of each table, and whether each personal column is erased, moved and downloaded.
- *
- * test/erasure/tables.fast.test.ts compares the catalogue with Postgres, with the deletion of an account and with a
- * move. packages/front/test/features/transfer/ownData.slow.test.ts compares the catalogue with a download.
+ * The catalogue of tables (docs/development/data-model.md#tables). It drives the plain cases of erasure, moves and
+ * downloads. test/erasure/tables.fast.test.ts compares it with Postgres.
  */
+import { Predicate, Record } from "effect"
 import { accountTables } from "../accounts/AccountTables.ts"
 import { appTables } from "../apps/AppTables.ts"
 import { archiveTables } from "../archive/ArchiveTables.ts"
@@ -34,9 +33,9 @@ import { searchTables } from "../search/SearchTables.ts"
 import { signUpTables } from "../signUp/SignUpTables.ts"
 import { trendTables } from "../trends/TrendTables.ts"
 import { webhookTables } from "../webhooks/WebhookTables.ts"
-import type { PersonalColumns, Tables } from "./Table.ts"
+import type { Index, PersonalColumns, Table, Tables } from "./Table.ts"
 
-export const tables: Tables = {
+const byName: Tables = {
   ...accountTables,
   ...appTables,
   ...archiveTables,
@@ -76,19 +75,30 @@ interface PersonalColumn extends Omit<PersonalColumns, "columns"> {
   readonly key: string
 }
 
-const wordsOf = (text: string): ReadonlyArray<string> => text.split(/\s+/).filter((word) => word !== "")
+/** A table's description, with its lists of columns taken apart. */
+export interface Entry extends Omit<Table, "personal" | "technical"> {
+  readonly name: string
+  /** The column of the account that a row belongs to, and is deleted with. */
+  readonly owner: string | undefined
+  readonly inSteps: ReadonlyArray<Index>
+  readonly personal: ReadonlyArray<PersonalColumn>
+  readonly technical: ReadonlyArray<string>
+}
 
-export const personalColumns: ReadonlyArray<PersonalColumn> = Object.entries(tables).flatMap(([table, entry]) =>
-  (entry.personal ?? []).flatMap(({ columns, download, move }) =>
+export const wordsOf = (text: string): ReadonlyArray<string> => text.split(/\s+/).filter((word) => word !== "")
+
+const entryOf = (table: Table, name: string): Entry => {
+  const deletion = Predicate.hasProperty(table.erasure, "deletedBy") ? table.erasure : undefined
+  const personal = (table.personal ?? []).flatMap(({ columns, download, move }) =>
     wordsOf(columns).map((word) => {
       const [column = word, key = column] = word.split(":")
-      return { table, column, key, move, download }
+      return { table: name, column, key, move, download }
     })
   )
-)
+  const technical = wordsOf(table.technical)
+  return { ...table, name, owner: deletion?.deletedBy, inSteps: deletion?.inSteps ?? [], personal, technical }
+}
 
-/** Every column, as `table.column`. */
-export const allColumns: ReadonlyArray<string> = [
-  ...personalColumns.map(({ column, table }) => `${table}.${column}`),
-  ...Object.entries(tables).flatMap(([table, { technical }]) => wordsOf(technical).map((name) => `${table}.${name}`))
-]
+export const tables: Readonly<Record<string, Entry>> = Record.map(byName, entryOf)
+
+export const entries: ReadonlyArray<Entry> = Object.values(tables)

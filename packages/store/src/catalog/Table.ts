@@ -1,9 +1,19 @@
 /** An entry of the table catalogue (Catalog.ts). Lists of columns are separated by whitespace. */
 
+/**
+ * An index that begins with an account's id. `next` is its next column, if that is a number. `condition` is that of a
+ * partial index.
+ */
+export type Index = readonly [column: string, next?: string, condition?: string]
+
 /** What happens to a table's rows when their account is deleted. */
 type Erasure =
-  /** No row remains that has the account's id in this column. */
-  | { readonly deletedBy: string }
+  /**
+   * No row remains that has the account's id in this column, the table's owner. AccountRemoval.ts deletes the rows that
+   * the indexes of `inSteps` find. Other rows need a foreign key, a trigger or a step of their own. In a replicated table,
+   * Leftovers.ts also deletes them.
+   */
+  | { readonly deletedBy: string; readonly inSteps?: ReadonlyArray<Index> }
   /** The content is erased along with the row of that table. test/erasure/markers.release.test.ts looks for remains. */
   | { readonly erasedWith: string }
   /** An exception, which docs/community/deletion.md lists with these words. */
@@ -15,7 +25,7 @@ type Erasure =
 
 /** What a move to another datacenter does with a column (packages/datacenters/src/moves/). */
 type Move =
-  /** OwnData.ts copies the value. */
+  /** OwnData.ts copies the value. If the column is `target`, References.ts also copies rows about the account. */
   | "copied"
   /** The successor gets the value in another way, such as Follows.ts. */
   | "otherStep"
@@ -27,7 +37,7 @@ type Move =
   | "staysAsRole"
   /** The person logs in again. */
   | "endsWithLogin"
-  /** The command refuses an account that has such data. */
+  /** Moves.ts must refuse an account that has such data. */
   | "preventsMove"
 
 /** The file of the person's download that has a column, or the reason why no file does. */
@@ -59,14 +69,35 @@ export interface PersonalColumns {
   readonly download: Download
 }
 
-interface Table {
+/** A JSON file of the download that is read from tables, since no route of the API lists its records. */
+interface File {
+  readonly name: `${string}.json`
+  /** For the download's README.txt. */
+  readonly about: string
+  /**
+   * Selects the records of the account `$1`, with a unique positive `cursor`. By default, the records have the columns
+   * whose `download` is this file. The key `account` stands for a username.
+   */
+  readonly select?: string
+}
+
+export interface Table {
   /** Becomes the table's comment in schema.sql. */
   readonly purpose: string
   readonly bound: Bound
+  /** A positive number that is unique among an account's rows, for paging. Not needed if an account has one row. */
+  readonly order?: string
+  /** For a replicated table: Leftovers.ts deletes a row once the row whose `id` is in this column is deleted. */
+  readonly parent?: readonly [table: string, column: string]
   /** Applies to all columns. Required if the table names an account, or can hold a person's text. */
   readonly erasure?: Erasure
+  /** The columns in which a deleted id may stay, each with the words that `rookery erasure check` prints. */
+  readonly keptUnder?: Readonly<Record<string, string>>
   /** What a person has written or chosen, and what the server records about the person. */
   readonly personal?: ReadonlyArray<PersonalColumns>
+  /** A condition for the rows that a move copies, and technical columns that it copies too. */
+  readonly moved?: { readonly where?: string; readonly also?: string }
+  readonly file?: File
   /** All other columns: keys, bookkeeping, derived values, and the server's own content. */
   readonly technical: string
 }

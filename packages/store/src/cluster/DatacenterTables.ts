@@ -63,6 +63,7 @@ export const datacenterTables: Tables = {
     purpose: "The versions of likes between datacenters.",
     bound: "forGood",
     erasure: { keptAs: "counters and other people's likes" },
+    keptUnder: { account: "ended likes" },
     technical: "account post_id version active bucket place counted emoji"
   },
   account_counts: {
@@ -75,6 +76,7 @@ export const datacenterTables: Tables = {
     purpose: "Each datacenter's share of a post's counters.",
     bound: "forGood",
     erasure: { keptAs: "counters and other people's likes" },
+    keptUnder: { post_id: "counters" },
     technical: "post_id datacenter version likes reposts replies reactions"
   },
   accounts_gone: {

@@ -22,19 +22,29 @@ export const communityTables: Tables = {
   announcement_reactions: {
     purpose: "Reactions to announcements.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account"]] },
     personal: [{
       columns: "announcement:announcement_id name:emoji",
       move: "staysWithPosts",
       download: "announcement_reactions.json"
     }],
+    file: {
+      name: "announcement_reactions.json",
+      about: "your reactions to announcements",
+      select: `
+        SELECT announcement AS cursor, announcement::text AS announcement_id, array_agg(name ORDER BY name) AS emoji
+        FROM announcement_reactions WHERE account = $1 GROUP BY announcement`
+    },
     technical: "account created_at"
   },
   announcement_dismissals: {
     purpose: "The announcements that a person has read.",
     bound: "content",
+    order: "announcement",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "announcement:announcement_id", move: "copied", download: "read_announcements.json" }],
+    moved: { also: "text_hash" },
+    file: { name: "read_announcements.json", about: "announcements you have read" },
     technical: "account text_hash"
   }
 }

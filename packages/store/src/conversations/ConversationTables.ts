@@ -5,7 +5,7 @@ export const conversationTables: Tables = {
   conversations: {
     purpose: "A person's inbox of direct messages.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account", "thread"]] },
     personal: [{ columns: "thread people unread", move: "staysWithPosts", download: "aboutOthers" }],
     technical: "id account last_post read_up_to"
   },
@@ -18,8 +18,10 @@ export const conversationTables: Tables = {
   conversation_mutes: {
     purpose: "The threads that a person has muted.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    order: "thread",
+    erasure: { deletedBy: "account", inSteps: [["account", "thread"]] },
     personal: [{ columns: "thread:post_id created_at", move: "copied", download: "muted_conversations.json" }],
+    file: { name: "muted_conversations.json", about: "conversations you mute, by their first post" },
     technical: "account"
   }
 }

@@ -3,6 +3,7 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { allTables } from "../backup/Layout.ts"
+import * as Catalog from "../catalog/Catalog.ts"
 import { type Stored, texts } from "../db/Statement.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
 import { states } from "../media/MediaRows.ts"
@@ -89,28 +90,11 @@ const written: ReadonlyArray<Probe> = [
   ]
 ]
 
-/** The tables with texts that may keep rows under a deleted id, by the column that has it. */
-const exceptions: Readonly<Record<string, string>> = {
-  "deleted_private_groups.account": "the name stays taken",
-  "retired_usernames.account": "the name stays taken",
-  "moderation_log.account": "the staff's log",
-  "reports.reporter": "reports",
-  "reports.target": "reports",
-  "likes.post_id": "other people's likes",
-  "remote_likes.account": "ended likes",
-  "follows.follower": "ended follows",
-  "follow_requests.target": "other people's requests",
-  "account_notes.target": "other people's notes",
-  "for_you_less.post_id": "other people's choices",
-  "post_counts.post_id": "counters",
-  "post_counts_elsewhere.post_id": "counters"
-}
-
 const idColumns = ["account", "author", "follower", "group_id", "owner", "post_id", "reporter", "target"]
 const covered = ["groups", "media", "post_erasures", "post_search", "posts"]
 
 /** Every other table in which an index begins with such an id. So a later feature's table is asked too. */
-const fromCatalog = (sql: SqlClient.SqlClient) =>
+const fromIndexes = (sql: SqlClient.SqlClient) =>
   Effect.map(
     sql<{ table: string; column: string; rows: string; hasText: boolean }>`
       SELECT DISTINCT t.relname::text AS "table", a.attname::text AS "column", format('%I WHERE %I', t.relname, a.attname) AS rows,
@@ -121,14 +105,14 @@ const fromCatalog = (sql: SqlClient.SqlClient) =>
       WHERE a.attname::text = ANY(${texts(idColumns)}) AND t.relname::text <> ALL(${texts(covered)}) ORDER BY 1, 2`,
     (all) =>
       all.map(({ column, hasText, rows, table }): Probe => {
-        const why = hasText ? exceptions[`${table}.${column}`] : "ids and numbers"
+        const why = hasText ? Catalog.tables[table]?.keptUnder?.[column] : "ids and numbers"
         return [table, why ?? "content", why !== undefined, `${rows} = $1`]
       })
   )
 
 export const of = Effect.fnUntraced(function*(id: bigint, { countCopies, objects }: Stores) {
   const sql = yield* SqlClient.SqlClient
-  const probes = [...written, ...yield* fromCatalog(sql)]
+  const probes = [...written, ...yield* fromIndexes(sql)]
   const counts = probes.map(([, , , rows]) => `(SELECT count(*)::int FROM (SELECT FROM ${rows} LIMIT ${countMax}) r)`)
   const [row] = yield* sql.unsafe<
     { counts: Array<number>; keys: Array<string>; posts: Array<PostId>; deletedAt: Date | null }

@@ -7,6 +7,7 @@ export const filterTables: Tables = {
     bound: "perAccount",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "list:keywords", move: "copied", download: "filters.json" }],
+    moved: { also: "version" },
     technical: "account version"
   }
 }

@@ -18,7 +18,9 @@ export const forYouTables: Tables = {
   for_you_less: {
     purpose: "The posts of which a person wants to see less.",
     bound: "content",
+    order: "id",
     erasure: { deletedBy: "account" },
+    keptUnder: { post_id: "other people's choices" },
     personal: [
       { columns: "post_id:show_less", move: "copied", download: "settings.json" },
       { columns: "author tags", move: "copied", download: "aboutOthers" }

@@ -5,8 +5,10 @@ export const graphTables: Tables = {
   dismissed_suggestions: {
     purpose: "Suggested accounts that a person has dismissed.",
     bound: "perAccount",
-    erasure: { deletedBy: "account" },
+    order: "id",
+    erasure: { deletedBy: "account", inSteps: [["target"]] },
     personal: [{ columns: "target:account", move: "copied", download: "dismissed_suggestions.json" }],
+    file: { name: "dismissed_suggestions.json", about: "suggested people you dismissed" },
     technical: "account target_no id"
   },
   graph_runs: {

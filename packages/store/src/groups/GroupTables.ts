@@ -13,13 +13,25 @@ export const groupTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "group_id:account role", move: "staysAsRole", download: "groups.json" }],
+    file: {
+      name: "groups.json",
+      about: "your groups, with your role and your choices in each",
+      select: `
+        SELECT g.account AS cursor, a.username AS account, coalesce(r.role, 'member') AS role, f.reblogs AS home, f.notify,
+          m.last_read_id::text AS last_read_id
+        FROM follows f JOIN groups g ON g.account = f.followee JOIN accounts a ON a.id = g.account
+        LEFT JOIN group_roles r ON r.group_id = g.account AND r.account = $1
+        LEFT JOIN group_markers m ON m.group_id = g.account AND m.account = $1
+        WHERE f.follower = $1 AND f.active`
+    },
     technical: "account former_role"
   },
   group_removals: {
     purpose: "When people were last removed from groups. Join links from before that do not admit them.",
     bound: "content",
-    erasure: { deletedBy: "account" },
-    technical: "group_id account removed_at"
+    erasure: { deletedBy: "account", inSteps: [["account"]] },
+    personal: [{ columns: "group_id removed_at", move: "otherStep", download: "staffOnly" }],
+    technical: "account"
   },
   group_invitations: {
     purpose: "Open invitations into groups.",
@@ -31,6 +43,7 @@ export const groupTables: Tables = {
   group_reports: {
     purpose: "The reports that a group's moderators handle.",
     bound: "forGood",
+    parent: ["reports", "report"],
     technical: "group_id report shown resolved"
   },
   group_events: {
@@ -42,6 +55,7 @@ export const groupTables: Tables = {
   group_markers: {
     purpose: "A member's reading position in a group.",
     bound: "content",
+    order: "group_id",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "group_id:account last_read_id", move: "copied", download: "groups.json" }],
     technical: "account"
@@ -67,6 +81,7 @@ export const groupTables: Tables = {
     purpose: "The names of deleted private groups, which a post must not begin with.",
     bound: "forGood",
     erasure: { keptAs: "a username" },
+    keptUnder: { account: "the name stays taken" },
     technical: "username_key account"
   },
   important_posts: {
@@ -78,8 +93,16 @@ export const groupTables: Tables = {
   acknowledgements: {
     purpose: "Who has acknowledged an important post. Stored in the member's datacenter.",
     bound: "expiry",
+    order: "marking",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "marking:post_id created_at", move: "copied", download: "acknowledged_posts.json" }],
+    file: {
+      name: "acknowledged_posts.json",
+      about: "important posts of groups that you have acknowledged",
+      select: `
+        SELECT k.marking AS cursor, m.post_id::text, k.created_at
+        FROM acknowledgements k JOIN important_posts m ON m.id = k.marking WHERE k.account = $1`
+    },
     technical: "account"
   }
 }

@@ -21,6 +21,19 @@ export const instanceTables: Tables = {
     bound: "expiry",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "month days", move: "staysAsRecord", download: "active_days.json" }],
+    file: {
+      name: "active_days.json",
+      about: "the days on which you used the server (UTC)",
+      select: `
+        SELECT to_char(m.month, 'YYYYMM')::bigint AS cursor, to_char(m.month, 'YYYY-MM') AS month,
+          ARRAY(SELECT n FROM generate_series(1, 31) n WHERE (m.bits >> (n - 1)) & 1 = 1) AS days
+        FROM (
+          SELECT month, bit_or(days) AS bits FROM (
+            SELECT month, days FROM active_days WHERE account = $1
+            UNION ALL SELECT month, days FROM app_active_days WHERE account = $1
+          ) d GROUP BY month
+        ) m`
+    },
     technical: "account"
   },
   app_active_days: {

@@ -28,7 +28,7 @@ export const linkTables: Tables = {
   attributions: {
     purpose: "The domains that may name an account as an author, copied from the profile.",
     bound: "perAccount",
-    erasure: { erasedWith: "accounts" },
+    erasure: { deletedBy: "account" },
     technical: "account domains"
   }
 }

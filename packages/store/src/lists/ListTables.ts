@@ -12,7 +12,7 @@ export const listTables: Tables = {
   list_members: {
     purpose: "The members of lists.",
     bound: "content",
-    erasure: { deletedBy: "owner" },
+    erasure: { deletedBy: "owner", inSteps: [["account", "owner"]] },
     personal: [{ columns: "account", move: "otherStep", download: "lists.csv" }],
     technical: "list account_no owner exclusive id"
   }

@@ -12,11 +12,16 @@ export const logInTables: Tables = {
   login_methods: {
     purpose: "Second factors, recovery codes, passkeys and identities for single sign-on.",
     bound: "perAccount",
+    order: "id",
     erasure: { deletedBy: "account" },
     personal: [
       { columns: "kind name created_at used_at", move: "copied", download: "login_methods.json" },
       { columns: "secret public_key handle counter", move: "copied", download: "secret" }
     ],
+    file: {
+      name: "login_methods.json",
+      about: "your second factors, passkeys and single sign-on, without their secrets"
+    },
     technical: "id account failures blocked_until"
   },
   pending_logins: {

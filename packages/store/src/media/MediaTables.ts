@@ -1,5 +1,6 @@
 /** The tables of uploads. */
 import type { Tables } from "../catalog/Table.ts"
+import { purposes, states } from "./MediaRows.ts"
 
 export const mediaTables: Tables = {
   media: {
@@ -11,6 +12,17 @@ export const mediaTables: Tables = {
       move: "staysWithPosts",
       download: "unposted_pictures.json"
     }],
+    file: {
+      name: "unposted_pictures.json",
+      about: "pictures and files that you uploaded and have not posted yet",
+      select: `
+        SELECT id AS cursor,
+          coalesce(shown->'clip'->>'key', shown->'file'->>'key',
+            (shown->>'stem') || '-original.' || (shown->>'extension')) AS file,
+          shown->>'description' AS description, shown->'file'->>'name' AS name, shown->'file'->>'format' AS format
+        FROM media WHERE account = $1 AND purpose = ${purposes.post} AND state = ${states.stored}
+          AND post_id IS NULL AND expires_at > now()`
+    },
     technical: "id account purpose state post_id expires_at failure group_id bytes open_until"
   },
   media_conversions: {

@@ -1,4 +1,5 @@
 /** The tables of moderation. */
+import { categories } from "@rookery/domain/moderation/Moderation"
 import type { Tables } from "../catalog/Table.ts"
 
 export const moderationTables: Tables = {
@@ -6,22 +7,33 @@ export const moderationTables: Tables = {
     purpose: "Reports to the moderators.",
     bound: "forGood",
     erasure: { keptAs: "reports' comments" },
+    keptUnder: { reporter: "reports", target: "reports" },
     personal: [{
       columns: "target:account category comment posts:post_ids rules:rule_ids created_at",
       move: "staysAsRecord",
       download: "reports.json"
     }],
+    file: {
+      name: "reports.json",
+      about: "reports you sent to the moderators",
+      select: `
+        SELECT r.id AS cursor, a.username AS account, r.comment, r.posts::text[] AS post_ids, r.rules::text[] AS rule_ids,
+          ('{${categories.join(",")}}'::text[])[r.category + 1] AS category, r.created_at
+        FROM reports r JOIN accounts a ON a.id = r.target WHERE r.reporter = $1`
+    },
     technical: "id reporter resolved_at resolved_by automatic updated_at"
   },
   report_assignments: {
     purpose: "The moderator who handles a report.",
     bound: "forGood",
+    parent: ["reports", "report"],
     erasure: "onlyIds",
     technical: "report account at"
   },
   report_notes: {
     purpose: "Moderators' notes on reports.",
     bound: "forGood",
+    parent: ["reports", "report"],
     erasure: { keptAs: "reports' comments" },
     personal: [{ columns: "author text", move: "staysAsRecord", download: "staffOnly" }],
     technical: "id report created_at"
@@ -29,6 +41,7 @@ export const moderationTables: Tables = {
   report_evidence: {
     purpose: "Reported posts and profiles, as they were at the report.",
     bound: "expiry",
+    parent: ["reports", "report"],
     erasure: { keptAs: "a reported post or profile" },
     personal: [{ columns: "content", move: "staysAsRecord", download: "staffOnly" }],
     technical: "report item part parts"
@@ -36,6 +49,7 @@ export const moderationTables: Tables = {
   report_files: {
     purpose: "The media files in a report's evidence.",
     bound: "expiry",
+    parent: ["reports", "report"],
     erasure: { keptAs: "a reported post or profile" },
     technical: "report key secret"
   },
@@ -59,6 +73,7 @@ export const moderationTables: Tables = {
     purpose: "What the staff has done.",
     bound: "forGood",
     erasure: { keptAs: "the staff's log" },
+    keptUnder: { account: "the staff's log" },
     personal: [{ columns: "actor action account reason subject", move: "staysAsRecord", download: "staffOnly" }],
     technical: "id at post_id report app_name"
   },
@@ -75,6 +90,7 @@ export const moderationTables: Tables = {
   appeals: {
     purpose: "Appeals against sanctions.",
     bound: "content",
+    parent: ["sanctions", "sanction"],
     erasure: { erasedWith: "sanctions" },
     personal: [{
       columns: "text:appeal state:appeal created_at:appeal",

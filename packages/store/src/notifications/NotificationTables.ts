@@ -1,4 +1,5 @@
 /** The tables of notifications, reading positions and presence. */
+import { markerTimelines } from "@rookery/domain/notifications/Notification"
 import type { Tables } from "../catalog/Table.ts"
 
 export const notificationTables: Tables = {
@@ -7,6 +8,7 @@ export const notificationTables: Tables = {
     bound: "perAccount",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "timeline:home last_read_id updated_at", move: "copied", download: "settings.json" }],
+    moved: { also: "version", where: `timeline = ${markerTimelines.indexOf("home")}` },
     technical: "account version"
   },
   presence_shown: {
@@ -27,7 +29,7 @@ export const notificationTables: Tables = {
     purpose:
       "Notifications. A trigger merges those of one new post or edit, and the column merged has the other kinds.",
     bound: "expiry",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account", "id"]] },
     personal: [{
       columns: "kind object from_account dismissed created_at",
       move: "staysWithPosts",
@@ -50,18 +52,29 @@ export const notificationTables: Tables = {
   notification_requests: {
     purpose: "The senders of filtered notifications. A move copies the accepted senders.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    order: "id",
+    erasure: { deletedBy: "account", inSteps: [["account", "id"]] },
     personal: [
       { columns: "from_account:account accepted", move: "copied", download: "notification_senders.json" },
       { columns: "dismissed:accepted", move: "staysWithPosts", download: "notification_senders.json" }
     ],
+    moved: { where: "accepted" },
+    file: {
+      name: "notification_senders.json",
+      about: "people whose filtered notifications you accepted or dismissed",
+      select: `
+        SELECT r.from_account AS cursor, a.username AS account, r.accepted
+        FROM notification_requests r JOIN accounts a ON a.id = r.from_account
+        WHERE r.account = $1 AND (r.accepted OR r.dismissed)`
+    },
     technical: "id account created_at updated_at"
   },
   safety_modes: {
     purpose: "Until when a person keeps strangers out of replies, quotes and messages.",
     bound: "perAccount",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account"]] },
     personal: [{ columns: "ends_at", move: "copied", download: "safety_mode.json" }],
+    file: { name: "safety_mode.json", about: "when your safety mode ends" },
     technical: "account"
   },
   newcomer_mentions: {

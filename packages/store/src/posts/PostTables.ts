@@ -29,19 +29,20 @@ export const postTables: Tables = {
     purpose: "The counters of a post, from the first interaction on.",
     bound: "forGood",
     erasure: { keptAs: "counters and other people's likes" },
+    keptUnder: { post_id: "counters" },
     technical: "post_id likes reposts replies bookmarks pinned private_reposts polled reactions"
   },
   post_views: { purpose: "The view count of a post.", bound: "forGood", technical: "post_id views" },
   post_mentions: {
     purpose: "Posts by mentioned person.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account", "post_id"]] },
     technical: "account post_id"
   },
   private_mentions: {
     purpose: "Followers-only posts by mentioned person.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account", "author"]] },
     technical: "account author post_id"
   },
   post_tags: {
@@ -59,8 +60,11 @@ export const postTables: Tables = {
   write_keys: {
     purpose: "Idempotency keys, kept for a day, and apps' own ids for posts, which stay.",
     bound: "content",
+    order: "post_id",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "key post_id", move: "copied", download: "belongsToApp" }],
+    // The ids that apps gave the posts. Other request keys last only a day.
+    moved: { where: "key LIKE 'x:%'" },
     technical: "account"
   },
   scheduled_posts: {
@@ -78,10 +82,20 @@ export const postTables: Tables = {
     purpose: "Likes, with the emoji of reactions.",
     bound: "forGood",
     erasure: { deletedBy: "account" },
+    keptUnder: { post_id: "other people's likes" },
     personal: [
       { columns: "post_id", move: "staysWithPosts", download: "likes.csv" },
       { columns: "emoji", move: "staysWithPosts", download: "reactions.json" }
     ],
+    file: {
+      name: "reactions.json",
+      about: "the emoji with which you liked posts",
+      // This condition fits no partial index, so it reads the person's own likes. With statistics from before the first
+      // reaction, Postgres would read everybody's by post.
+      select: `
+        SELECT post_id AS cursor, post_id::text, emoji FROM likes WHERE account = $1 AND coalesce(emoji, '') <> ''
+        UNION ALL SELECT post_id, post_id::text, emoji FROM withheld_reactions WHERE account = $1`
+    },
     technical: "account id"
   },
   withheld_reactions: {
@@ -106,6 +120,7 @@ export const postTables: Tables = {
   bookmarks: {
     purpose: "The posts that a person has bookmarked.",
     bound: "content",
+    order: "id",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id", move: "copied", download: "bookmarks.csv" }],
     technical: "account id"
@@ -113,7 +128,7 @@ export const postTables: Tables = {
   pins: {
     purpose: "The posts that a person has pinned.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    erasure: { deletedBy: "account", inSteps: [["account"]] },
     personal: [{ columns: "post_id:pinned", move: "staysWithPosts", download: "posts.json" }],
     technical: "account id"
   },
@@ -136,6 +151,17 @@ export const postTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id choices", move: "staysWithPosts", download: "votes.json" }],
+    file: {
+      name: "votes.json",
+      about: "your votes in polls",
+      // Votes of an earlier ballot were for options that an edit has replaced.
+      select: `
+        SELECT v.post_id AS cursor, v.post_id::text AS post_id, ARRAY(
+          SELECT o.title FROM unnest(q.options) WITH ORDINALITY AS o (title, place)
+          WHERE (v.choices >> (o.place - 1)::int) & 1 = 1 ORDER BY o.place
+        ) AS choices
+        FROM poll_votes v JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot WHERE v.account = $1`
+    },
     technical: "account ballot"
   },
   thread_locks: {

@@ -5,7 +5,11 @@ export const relationTables: Tables = {
   follows: {
     purpose: "Follows and group memberships. An ended follow stays as an inactive row, with its version.",
     bound: "content",
-    erasure: { deletedBy: "follower" },
+    erasure: {
+      deletedBy: "follower",
+      inSteps: [["follower", "followee"], ["followee", "id", "active"], ["followee", "followee", "NOT active"]]
+    },
+    keptUnder: { follower: "ended follows" },
     personal: [
       { columns: "followee reblogs notify languages", move: "otherStep", download: "following_accounts.csv" },
       { columns: "follower", move: "otherStep", download: "followers.csv" }
@@ -15,25 +19,29 @@ export const relationTables: Tables = {
   follow_requests: {
     purpose: "Requests to follow a locked account or to join a group.",
     bound: "content",
-    erasure: { deletedBy: "account" },
-    personal: [{
-      columns: "target:account reblogs notify languages",
-      move: "otherStep",
-      download: "follow_requests.json"
-    }],
-    technical: "account account_no target_no id created_at"
+    order: "target",
+    erasure: { deletedBy: "account", inSteps: [["account"], ["target", "id"]] },
+    keptUnder: { target: "other people's requests" },
+    personal: [
+      { columns: "target:account reblogs notify languages", move: "otherStep", download: "follow_requests.json" },
+      { columns: "created_at", move: "staysAsRecord", download: "follow_requests.json" }
+    ],
+    file: { name: "follow_requests.json", about: "people you asked to follow" },
+    technical: "account account_no target_no id"
   },
   blocks: {
     purpose: "Blocks, and the bans of groups.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    order: "id",
+    erasure: { deletedBy: "account", inSteps: [["account"], ["target", "account"]] },
     personal: [{ columns: "target", move: "copied", download: "blocked_accounts.csv" }],
     technical: "account account_no target_no id created_at"
   },
   mutes: {
     purpose: "The accounts that a person has muted.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    order: "id",
+    erasure: { deletedBy: "account", inSteps: [["account"], ["target"]] },
     personal: [
       { columns: "target notifications", move: "copied", download: "muted_accounts.csv" },
       { columns: "expires_at", move: "copied", download: "temporary_mutes.json" }
@@ -43,15 +51,19 @@ export const relationTables: Tables = {
   endorsements: {
     purpose: "The accounts that a profile features.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    order: "id",
+    erasure: { deletedBy: "account", inSteps: [["account"], ["target"]] },
     personal: [{ columns: "target:account", move: "copied", download: "featured_accounts.json" }],
     technical: "account account_no target_no id created_at"
   },
   account_notes: {
     purpose: "Private notes about other accounts.",
     bound: "content",
-    erasure: { deletedBy: "account" },
+    order: "target",
+    erasure: { deletedBy: "account", inSteps: [["account"], ["target"]] },
+    keptUnder: { target: "other people's notes" },
     personal: [{ columns: "target:account note", move: "copied", download: "notes.json" }],
+    file: { name: "notes.json", about: "your private notes about people" },
     technical: "account"
   }
 }

@@ -12,6 +12,7 @@ export const signUpTables: Tables = {
       { columns: "ip", move: "staysAsRecord", download: "staffOnly" },
       { columns: "invited_by", move: "staysAsRecord", download: "aboutOthers" }
     ],
+    file: { name: "sign_up.json", about: "when and why you signed up" },
     technical: "account approved confirmed pending username email vouched group_only"
   },
   sign_up_decisions: {
@@ -40,17 +41,20 @@ export const signUpTables: Tables = {
   invitation_uses: {
     purpose: "The accounts that have used each invitation.",
     bound: "perAccount",
+    parent: ["invitations", "invitation"],
     erasure: "onlyIds",
     technical: "invitation account"
   },
   invitation_groups: {
     purpose: "The groups that an invitation leads into.",
     bound: "content",
+    parent: ["invitations", "invitation"],
     technical: "invitation group_id"
   },
   personal_invitations: {
     purpose: "The recipient of an invitation that the staff has sent from a list.",
     bound: "expiry",
+    parent: ["invitations", "invitation"],
     erasure: { erasedWith: "invitations" },
     personal: [{ columns: "email name", move: "staysAsRecord", download: "staffOnly" }],
     technical: "invitation email_key is_mailed used_by_other is_exclusive"

@@ -1,24 +1,7 @@
 /** What a person made that no route of the API lists. Only the download of their data reads it. */
+import * as Catalog from "../catalog/Catalog.ts"
 
-export type RecordKind =
-  | "notes"
-  | "votes"
-  | "reactions"
-  | "announcement_reactions"
-  | "reports"
-  | "follow_requests"
-  | "groups"
-  | "acknowledged_posts"
-  | "former_usernames"
-  | "muted_conversations"
-  | "dismissed_suggestions"
-  | "notification_senders"
-  | "unposted_pictures"
-  | "read_announcements"
-  | "safety_mode"
-  | "sign_up"
-  | "login_methods"
-  | "active_days"
+export const recordFiles = Catalog.entries.flatMap(({ file }) => file ?? [])
 
 export interface OwnRecord {
   /** The next page continues above this. */
@@ -34,7 +17,8 @@ export interface OwnRecord {
 }
 
 export interface RecordQuery {
-  readonly kind: RecordKind
+  /** The name of one of `recordFiles`. */
+  readonly file: string
   /** 0 for the first page. */
   readonly after: bigint
   readonly limit: number

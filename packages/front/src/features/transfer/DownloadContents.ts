@@ -6,7 +6,7 @@
  * stored, so there is no queue or clean-up, but an interrupted download starts again. The number of pictures is limited
  * because ZIP lists all files at its end.
  */
-import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
+import { recordFiles } from "@rookery/store/transfer/OwnRecords"
 import { Readable } from "node:stream"
 import * as DownloadDocuments from "./DownloadDocuments.ts"
 import type { Sources } from "./DownloadSources.ts"
@@ -18,66 +18,42 @@ export type { Sources }
 type Entry = readonly [name: string, about: string, content: AsyncIterable<string>]
 
 /** Nothing is read until somebody iterates over a content. */
-const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): ReadonlyArray<Entry> => {
-  const records = (kind: RecordKind, about: string): Entry => [
-    `${kind}.json`,
-    about,
-    DownloadDocuments.records(sources, kind, pictures)
-  ]
-  return [
-    ["profile.json", "your profile", DownloadDocuments.profile(sources)],
-    records("former_usernames", "your earlier usernames, and whether they lead to you"),
-    ["settings.json", "your settings, and how far you have read", DownloadDocuments.settings(sources)],
-    [
-      "posts.json",
-      "your posts, messages and reposts, newest first, with all edits",
-      DownloadDocuments.posts(sources, pictures)
-    ],
-    ["scheduled_posts.json", "posts that you scheduled", DownloadDocuments.scheduledPosts(sources, pictures)],
-    records("unposted_pictures", "pictures and files that you uploaded and have not posted yet"),
-    ["following_accounts.csv", "people you follow", DownloadTables.following(sources)],
-    records("follow_requests", "people you asked to follow"),
-    records("groups", "your groups, with your role and your choices in each"),
-    records("acknowledged_posts", "important posts of groups that you have acknowledged"),
-    [
-      "followers.csv",
-      "people who follow you",
-      DownloadTables.people(sources, `/api/v1/accounts/${sources.id}/followers`)
-    ],
-    ["blocked_accounts.csv", "people you block", DownloadTables.people(sources, "/api/v1/blocks")],
-    ["muted_accounts.csv", "people you mute", DownloadTables.muted(sources)],
-    ["temporary_mutes.json", "when mutes end", DownloadDocuments.temporaryMutes(sources)],
-    records("muted_conversations", "conversations you mute, by their first post"),
-    records("notes", "your private notes about people"),
-    ["lists.csv", "the members of your lists", DownloadTables.listMembers(sources)],
-    ["lists.json", "your lists and their settings", DownloadDocuments.answer(sources, "/api/v1/lists")],
-    ["followed_hashtags.json", "hashtags you follow", DownloadDocuments.followedHashtags(sources)],
-    ["followed_feeds.json", "feeds you follow in an app", DownloadDocuments.followedFeeds(sources)],
-    [
-      "featured_hashtags.json",
-      "hashtags featured on your profile",
-      DownloadDocuments.answer(sources, "/api/v1/featured_tags")
-    ],
-    ["featured_accounts.json", "people featured on your profile", DownloadDocuments.featuredAccounts(sources)],
-    ["bookmarks.csv", "addresses of posts you bookmarked", DownloadTables.savedPosts(sources, "/api/v1/bookmarks")],
-    ["likes.csv", "addresses of posts you liked", DownloadTables.savedPosts(sources, "/api/v1/favourites")],
-    records("reactions", "the emoji with which you liked posts"),
-    records("votes", "your votes in polls"),
-    ["filters.json", "your filters", DownloadDocuments.answer(sources, "/api/v2/filters")],
-    records("reports", "reports you sent to the moderators"),
-    ["sanctions.json", "warnings and sanctions that you got, and your appeals", DownloadDocuments.sanctions(sources)],
-    ["invitations.json", "invitation links you made", DownloadDocuments.invitations(sources)],
-    records("notification_senders", "people whose filtered notifications you accepted or dismissed"),
-    records("announcement_reactions", "your reactions to announcements"),
-    records("dismissed_suggestions", "suggested people you dismissed"),
-    records("read_announcements", "announcements you have read"),
-    records("safety_mode", "when your safety mode ends"),
-    records("sign_up", "when and why you signed up"),
-    records("login_methods", "your second factors, passkeys and single sign-on, without their secrets"),
-    records("active_days", "the days on which you used the server (UTC)"),
-    ["logins.json", "apps and browsers that are logged in", DownloadDocuments.answer(sources, "/api/x/account/logins")]
-  ]
-}
+const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): ReadonlyArray<Entry> => [
+  ["profile.json", "your profile", DownloadDocuments.profile(sources)],
+  ["settings.json", "your settings, and how far you have read", DownloadDocuments.settings(sources)],
+  [
+    "posts.json",
+    "your posts, messages and reposts, newest first, with all edits",
+    DownloadDocuments.posts(sources, pictures)
+  ],
+  ["scheduled_posts.json", "posts that you scheduled", DownloadDocuments.scheduledPosts(sources, pictures)],
+  ["following_accounts.csv", "people you follow", DownloadTables.following(sources)],
+  [
+    "followers.csv",
+    "people who follow you",
+    DownloadTables.people(sources, `/api/v1/accounts/${sources.id}/followers`)
+  ],
+  ["blocked_accounts.csv", "people you block", DownloadTables.people(sources, "/api/v1/blocks")],
+  ["muted_accounts.csv", "people you mute", DownloadTables.muted(sources)],
+  ["temporary_mutes.json", "when mutes end", DownloadDocuments.temporaryMutes(sources)],
+  ["lists.csv", "the members of your lists", DownloadTables.listMembers(sources)],
+  ["lists.json", "your lists and their settings", DownloadDocuments.answer(sources, "/api/v1/lists")],
+  ["followed_hashtags.json", "hashtags you follow", DownloadDocuments.followedHashtags(sources)],
+  ["followed_feeds.json", "feeds you follow in an app", DownloadDocuments.followedFeeds(sources)],
+  [
+    "featured_hashtags.json",
+    "hashtags featured on your profile",
+    DownloadDocuments.answer(sources, "/api/v1/featured_tags")
+  ],
+  ["featured_accounts.json", "people featured on your profile", DownloadDocuments.featuredAccounts(sources)],
+  ["bookmarks.csv", "addresses of posts you bookmarked", DownloadTables.savedPosts(sources, "/api/v1/bookmarks")],
+  ["likes.csv", "addresses of posts you liked", DownloadTables.savedPosts(sources, "/api/v1/favourites")],
+  ["filters.json", "your filters", DownloadDocuments.answer(sources, "/api/v2/filters")],
+  ["sanctions.json", "warnings and sanctions that you got, and your appeals", DownloadDocuments.sanctions(sources)],
+  ["invitations.json", "invitation links you made", DownloadDocuments.invitations(sources)],
+  ["logins.json", "apps and browsers that are logged in", DownloadDocuments.answer(sources, "/api/x/account/logins")],
+  ...recordFiles.map(({ about, name }): Entry => [name, about, DownloadDocuments.records(sources, name, pictures)])
+]
 
 const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
   const line = (name: string, about: string): string => `${name.padEnd(29)}${about}\n`

@@ -1,7 +1,6 @@
 /** The JSON files of the download. Those that show pictures add their keys to `pictures`. */
 import * as FileName from "@rookery/domain/files/FileName"
 import * as Media from "@rookery/domain/media/Media"
-import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
 import type { Named } from "../files/FileDownload.ts"
 import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesOf, valueOf } from "./DownloadSources.ts"
 
@@ -118,9 +117,9 @@ export const temporaryMutes = listing(async function*(sources: Sources) {
   }
 })
 
-export const records = listing(async function*(sources: Sources, kind: RecordKind, pictures: Pictures) {
+export const records = listing(async function*(sources: Sources, fileName: string, pictures: Pictures) {
   for (let after = 0n;;) {
-    const page = await sources.records(kind, after)
+    const page = await sources.records(fileName, after)
     if (page.length === 0) return
     for (const { values: { file, format, name } } of page) {
       if (file !== undefined) addKey(pictures, file, format && name ? { format, name } : undefined)

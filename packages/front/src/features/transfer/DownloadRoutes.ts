@@ -113,7 +113,7 @@ const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRo
           const items = yield* deps.reader.visible(me, ids, "named", null)
           return { json: (yield* deps.reader.present(me, items)).toString("utf8"), last: ids.at(-1)! }
         })),
-      records: (kind, after) => run(deps.accounts.records(id, { kind, after, limit: recordsPerPage })),
+      records: (file, after) => run(deps.accounts.records(id, { file, after, limit: recordsPerPage })),
       showsPresence: yield* deps.notificationPolicies.presenceShown(id),
       profilePictures: [row.avatar, row.header].filter((key) => key !== null),
       picture: (key) => run(Effect.map(deps.objects.get(key), (found) => found?.bytes))

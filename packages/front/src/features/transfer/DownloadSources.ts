@@ -1,6 +1,6 @@
 /** What the download of a person's data is made from, and how to read it page by page. */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import type { OwnRecord, RecordKind } from "@rookery/store/transfer/OwnRecords"
+import type { OwnRecord } from "@rookery/store/transfer/OwnRecords"
 import { setTimeout } from "node:timers/promises"
 import type { PublicAnswer, ReadPublic } from "../pages/WebApp.ts"
 
@@ -15,7 +15,7 @@ export interface Sources {
   /** Returns the person's own posts below an id, newest first: a JSON array, and the last id. Undefined at the end. */
   readonly posts: (before: PostId | undefined) => Promise<{ readonly json: string; readonly last: PostId } | undefined>
   /** Returns the records above a cursor. Empty at the end. */
-  readonly records: (kind: RecordKind, after: bigint) => Promise<ReadonlyArray<OwnRecord>>
+  readonly records: (file: string, after: bigint) => Promise<ReadonlyArray<OwnRecord>>
   /** Whether others see when the person is online. */
   readonly showsPresence: boolean | undefined
   /** Keys of the person's profile pictures. */

@@ -131,7 +131,7 @@ it.live("ends with its pin or its group, and has limits", () =>
     yield* mark(bens)
     assert.deepStrictEqual([yield* waiting(bens), yield* told(ben)], ["1/1 ann", []])
     yield* group.ok(ann, "POST", `/important/${bens.id}/acknowledge`)
-    const exported = yield* ownRecords(sql, BigInt(ann.id), { kind: "acknowledged_posts", after: 0n, limit: 10 })
+    const exported = yield* ownRecords(sql, BigInt(ann.id), { file: "acknowledged_posts.json", after: 0n, limit: 10 })
     assert.deepStrictEqual(exported.map(({ values }) => values.post_id), [bens.id])
     yield* group.ok(teacher, "POST", "/bans", { account_id: ben.id })
     assert.deepStrictEqual([yield* told(ann), yield* count("acknowledgements")], [["status"], 0])

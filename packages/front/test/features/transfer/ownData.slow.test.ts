@@ -52,7 +52,7 @@ const download = Effect.fnUntraced(function*(client: Client, person: Someone) {
 
 /** The columns that the catalogue promises and the files lack. Most CSV files have no header, so only rows count. */
 const missingIn = (files: ReadonlyMap<string, Buffer>) =>
-  Catalog.personalColumns.filter(({ download: file, key }) => {
+  Catalog.entries.flatMap(({ personal }) => personal).filter(({ download: file, key }) => {
     const text = files.get(file)?.toString("utf8") ?? ""
     return file.endsWith(".json") ? !text.includes(`"${key}":`) : file.endsWith(".csv") && text === ""
   }).map(({ column, table }) => `${table}.${column}`)
