@@ -49,7 +49,7 @@ export const awayIn = ({ degraded, missing }: State): ReadonlyArray<string> =>
   [...missing, ...degraded].filter((name) => name !== diskName)
 
 /** The answer of `/ready`: 503 while anything is missing. */
-export const answerOf = ({ degraded, missing }: State): { readonly status: 200 | 503; readonly body: object } =>
+export const answerOf = ({ degraded, missing }: State) =>
   missing.length === 0
     ? { status: 200, body: { ready: true, missing, degraded } }
     : { status: 503, body: { error: `Not ready: ${missing.join(", ")}`, ready: false, missing, degraded } }

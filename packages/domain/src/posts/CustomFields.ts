@@ -32,7 +32,8 @@ export const textOf = (given: unknown): Result.Result<string, string> => {
 }
 
 /** Undefined for a text that is not JSON, so that the post can still be shown. */
-export const valueOf = (text: string): unknown => Result.getOrUndefined(Result.try((): unknown => JSON.parse(text)))
+export const valueOf = (text: string): Readonly<Record<string, unknown>> | undefined =>
+  Result.getOrUndefined(Result.try(() => JSON.parse(text)))
 
 /** Whether there is a field. A post with one needs no text. */
 export const hasAny = (text: string | undefined): boolean => text !== undefined && text !== "{}"

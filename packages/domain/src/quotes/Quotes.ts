@@ -37,15 +37,18 @@ export const visibilityOf = (wanted: Visibility, quoted: Visibility): Visibility
   Audience.isFollowersOnly(Audience.from(quoted, false)) && isVisibleToAnyone(wanted) ? "private" : wanted
 
 /** The names are those of the client API. Only `accepted` and `muted_account` come with the quoted post. */
-export type QuoteState =
-  | "accepted"
-  | "muted_account"
-  | "revoked"
-  | "deleted"
-  /** The datacenter of the quoted post cannot be reached. */
-  | "pending"
-  | "blocked_account"
-  | "unauthorized"
+export const quoteStates = [
+  "accepted",
+  // The datacenter of the quoted post cannot be reached.
+  "pending",
+  "revoked",
+  "deleted",
+  "unauthorized",
+  "blocked_account",
+  "muted_account"
+] as const
+
+export type QuoteState = typeof quoteStates[number]
 
 export interface QuoteFacts {
   readonly isRevoked: boolean

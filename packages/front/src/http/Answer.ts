@@ -1,10 +1,13 @@
 /** The answer of a route's handler. The body is sent unchanged. */
 
 import type { Readable } from "node:stream"
+import * as JsonText from "./JsonText.ts"
 
-export interface Answer {
+export type Body = string | Uint8Array
+
+export interface Answer<B extends Body = Body> {
   readonly status: number
-  readonly body: string | Uint8Array
+  readonly body: B
   /** `Link` header of a page. */
   readonly link?: string | undefined
   /** `Cache-Control`. Unless set, no cache may store the answer. */
@@ -22,21 +25,30 @@ export interface Answer {
   readonly headers?: ReadonlyArray<string>
 }
 
-export const json = (value: unknown, status = 200): Answer => ({ status, body: JSON.stringify(value) })
+export const json = <const A>(value: A, status = 200): Answer<JsonText.Text<A>> => ({
+  status,
+  body: JsonText.of(value)
+})
 
-export const bytes = (body: Uint8Array, link?: string): Answer => ({ status: 200, body, link })
+/** For a body that is already rendered. */
+export const bytes = <B extends Body>(body: B, link?: string): Answer<B> => ({ status: 200, body, link })
 
 /** Like `bytes`, for a body that only this answer uses. */
-export const page = (body: Uint8Array, link?: string): Answer => ({ status: 200, body, link, isPooled: true })
+export const page = <B extends Uint8Array>(body: B, link?: string): Answer<B> => ({
+  status: 200,
+  body,
+  link,
+  isPooled: true
+})
 
 export const text = (body: string, type = "text/plain; charset=utf-8"): Answer => ({ status: 200, body, type })
 
 const partialHeader = "x-rookery-partial"
 
 /** Says that the answer may lack something, because another datacenter did not answer. No cache may store it then. */
-export const partial = (answer: Answer, lacksSome: boolean | undefined): Answer => {
+export const partial = <A extends Answer>(answer: A, lacksSome: boolean | undefined): Answer<A["body"]> => {
   if (lacksSome !== true || isPartial(answer)) return answer
-  const { cache: _cache, ...rest } = answer
+  const { cache: _cache, ...rest }: Answer<A["body"]> = answer
   return { ...rest, headers: [...answer.headers ?? [], partialHeader, "true"] }
 }
 

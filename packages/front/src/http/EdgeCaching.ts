@@ -20,11 +20,11 @@ export const has = (request: Request, tag: string): boolean => {
     known.split(",").some((one) => one.trim() === "*" || one.trim().replace(/^W\//, "") === tag)
 }
 
-export const cacheable = (
+export const cacheable = <A extends Answer>(
   request: Request,
   limits: Pick<FrontLimits, "edgeCacheSeconds" | "edgeCacheStaleSeconds">,
-  answer: Answer
-): Answer => {
+  answer: A
+): Answer<A["body"] | ""> => {
   const vary = ["vary", "Authorization"]
   if (request.identity !== undefined || answer.status !== 200) {
     return { ...answer, headers: [...(answer.headers ?? []), ...vary] }

@@ -14,7 +14,9 @@ import type { Fields } from "./input/Fields.ts"
 import type { Reader } from "./input/Input.ts"
 import type { Spool, SpooledFile } from "./input/Spool.ts"
 import type { FileNames, KindLimit } from "./input/Upload.ts"
-import type { Answers, Shape } from "./Output.ts"
+import type { Holding } from "./JsonText.ts"
+import type { Mismatches, Without } from "./Mismatches.ts"
+import type { Answers, FileOutcome, JsonOf, Shape } from "./Output.ts"
 
 export interface Request extends Provable {
   readonly method: string
@@ -44,7 +46,9 @@ export interface Request extends Provable {
   readonly isExempt?: boolean
 }
 
-export type Handler = (request: Request) => Effect.Effect<Answer, ApiError | StoreError>
+export type Answering<A extends Answer = Answer> = Effect.Effect<A, ApiError | StoreError>
+
+export type Handler<A extends Answer = Answer> = (request: Request) => Answering<A>
 
 /**
  * Who may call:
@@ -70,10 +74,10 @@ export type Access =
 export type Restricted = "pending" | "lockedOut"
 
 /** Lets such accounts use a route with their tokens. */
-export const alsoFor = (accounts: Restricted) => (route: Route): Route =>
+export const alsoFor = (accounts: Restricted) => <A extends Answer>(route: Route<A>): Route<A> =>
   route.access.kind === "open" ? route : { ...route, access: { ...route.access, alsoAdmits: accounts } }
 
-export interface Route {
+export interface Route<A extends Answer = Answer> {
   /** The class that decides which rate limits apply. */
   readonly rateClass: RouteClass
   /** Another class for requests to exactly this URL. The handler must check that they deserve it. */
@@ -88,7 +92,7 @@ export interface Route {
   readonly access: Access
   /** The lowest role that the handler accepts, for a route of the staff. */
   readonly role?: Role
-  readonly handle: Handler
+  readonly handle: Handler<A>
   /**
    * Names of files that a multipart body may contain. The token must then be in the headers or the query, since we
    * check it before we read the body.
@@ -104,7 +108,7 @@ export interface Route {
 }
 
 /** What the OpenAPI document needs besides the route's method, path, access, role and files. */
-export interface RouteDoc {
+export interface RouteDoc<D extends Answers = Answers> {
   /** The first sentence is the title. */
   readonly summary: string
   /** The decoders that the handler calls. Names, types and limits of the request's fields come from their Schemas. */
@@ -117,7 +121,7 @@ export interface RouteDoc {
   readonly ignored?: ReadonlyArray<string>
   /** Sentences about headers of the request, by name. */
   readonly headers?: Readonly<Record<string, string>>
-  readonly answer: Answers
+  readonly answer: D
   /** Sentences by status. Errors that follow from the access, the path and the input need none. */
   readonly errors?: Readonly<Record<number, string>>
   /** The body of the webhooks that this route makes. */
@@ -128,26 +132,41 @@ export interface RouteDoc {
 export type Operation = Pick<Route, "access" | "doc" | "files" | "method" | "pattern" | "rateClass" | "role">
 
 /** Returns the route with another rate limit class than the default for its method. */
-export const withRateClass = (rateClass: RouteClass, route: Route): Route => ({ ...route, rateClass })
+export const withRateClass = <A extends Answer>(rateClass: RouteClass, route: Route<A>): Route<A> => ({
+  ...route,
+  rateClass
+})
 
 /**
  * Marks a route that people need most: log-in, posting, the home timeline and streams. An overloaded front refuses it
  * last.
  */
-export const core = (route: Route): Route => ({ ...route, priority: "core" })
+export const core = <A extends Answer>(route: Route<A>): Route<A> => ({ ...route, priority: "core" })
 
 /**
  * Marks a route that people can miss for some minutes. An overloaded front refuses it first, and may answer with older
  * results.
  */
-export const extra = (route: Route): Route => ({ ...route, priority: "extra" })
+export const extra = <A extends Answer>(route: Route<A>): Route<A> => ({ ...route, priority: "extra" })
 
-export const entrance = (route: Route): Route => ({ ...route, isEntrance: true })
+export const entrance = <A extends Answer>(route: Route<A>): Route<A> => ({ ...route, isEntrance: true })
 
 /** Returns the route with files that it accepts. */
-export const withFiles = (files: FileNames, route: Route): Route => ({ ...route, files })
+export const withFiles = <A extends Answer>(files: FileNames, route: Route<A>): Route<A> => ({ ...route, files })
 
-export const documented = (route: Route, doc: RouteDoc): Route => ({ ...route, doc })
+type BodyMismatches<B, D> = B extends "" ? never
+  : B extends Holding<infer A> ?
+    [JsonOf<D>] extends [never] ? "the answer is not JSON" : `body${Mismatches<A, JsonOf<D>>}`
+  : [Extract<D extends ReadonlyArray<infer One> ? One : D, FileOutcome>] extends [never] ? "the body has no type"
+  : never
+
+/** A description that compiles only if the answers `A` of a handler are exactly what it says. */
+export type DocOf<A extends Answer, D extends Answers> = RouteDoc<D> & NoInfer<Without<BodyMismatches<A["body"], D>>>
+
+export const documented = <A extends Answer, D extends Answers>(route: Route<A>, doc: DocOf<A, D>): Route => ({
+  ...route,
+  doc
+})
 
 export const open: Access = { kind: "open" }
 export const optional = (scope?: string): Access => ({ kind: "optional", scope })
@@ -155,7 +174,12 @@ export const token = (scope?: string): Access => ({ kind: "token", scope })
 export const person = (scope: string): Access => ({ kind: "person", scope })
 
 /** Makes a route. Its rate limit class is `read` for GET and `write` for other methods. */
-export const route = (method: Route["method"], pattern: string, access: Access, handle: Handler): Route => ({
+export const route = <A extends Answer>(
+  method: Route["method"],
+  pattern: string,
+  access: Access,
+  handle: Handler<A>
+): Route<A> => ({
   rateClass: method === "GET" ? "read" : "write",
   priority: "normal",
   method,
@@ -165,9 +189,9 @@ export const route = (method: Route["method"], pattern: string, access: Access, 
 })
 
 /** Makes a route for people. The handler gets the caller's account. */
-export const personal = (
+export const personal = <A extends Answer>(
   method: Route["method"],
   pattern: string,
   scope: string,
-  handle: (request: Request, me: Account) => ReturnType<Handler>
-): Route => route(method, pattern, person(scope), (request) => handle(request, request.identity!.account!))
+  handle: (request: Request, me: Account) => Answering<A>
+): Route<A> => route(method, pattern, person(scope), (request) => handle(request, request.identity!.account!))

@@ -1,8 +1,10 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
+import type { Status } from "../features/posts/PostSchemas.ts"
 import * as ReactionJson from "../features/posts/reactions/ReactionJson.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as QuoteJson from "../features/quotes/QuoteJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
+import * as JsonText from "../http/JsonText.ts"
 import type { Hydrated } from "./Hydration.ts"
 import * as Slots from "./json/Slots.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
@@ -130,18 +132,22 @@ export const within = (items: ReadonlyArray<Hydrated>, bytesMax: number): Readon
 }
 
 /** Returns one `Status` as JSON. */
-export const one = (plain: Hydrated, states: ViewerStateByPost, isAnonymous = false): Buffer => {
+export const one = (plain: Hydrated, states: ViewerStateByPost, isAnonymous = false): JsonText.Bytes<Status> => {
   const pieces = piecesOf(plain, viewerStateOf(plain, states))
   const out = Buffer.allocUnsafe(sizeOf(pieces))
   copy(out, 0, pieces, isAnonymous)
-  return out
+  return JsonText.unchecked(out)
 }
 
 /**
  * Returns a JSON array of `Status`, in pooled memory. The route may say that the memory can be reused after sending
  * (http/Answer.ts).
  */
-export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost, isAnonymous = false): Buffer => {
+export const list = (
+  plain: ReadonlyArray<Hydrated>,
+  states: ViewerStateByPost,
+  isAnonymous = false
+): JsonText.Bytes<ReadonlyArray<Status>> => {
   const items = plain.map((item) => piecesOf(item, viewerStateOf(item, states)))
   let size = 2 + Math.max(0, items.length - 1)
   for (const item of items) size += sizeOf(item)
@@ -153,5 +159,5 @@ export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost, 
     at = copy(out, at, item, isAnonymous)
   })
   out[at] = close
-  return out
+  return JsonText.unchecked(out)
 }

@@ -14,10 +14,12 @@ import * as Activities from "../features/activities/Activities.ts"
 import type { Account } from "../features/auth/Identity.ts"
 import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
+import type { Status } from "../features/posts/PostSchemas.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
 import * as ReplyStates from "../features/replies/ReplyStates.ts"
 import * as Threads from "../features/replies/Threads.ts"
 import { type ApiError, forbidden, notFound, unavailable, withCode } from "../http/Errors.ts"
+import * as JsonText from "../http/JsonText.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Owners from "./Owners.ts"
 import * as Presentation from "./Presentation.ts"
@@ -52,18 +54,21 @@ export interface Reader {
   readonly moderates: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<boolean, StoreError>
   readonly owners: Owners.Owners
   readonly threads: Threads.Threads
-  readonly present: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<Buffer, StoreError>
+  readonly present: (
+    viewer: Account | undefined,
+    items: ReadonlyArray<Hydrated>
+  ) => Effect.Effect<JsonText.Bytes<ReadonlyArray<Status>>, StoreError>
   /** `committed` has what the viewer did with the post, if a write has just returned that. */
   readonly presentOne: (
     viewer: Account | undefined,
     item: Hydrated,
     committed?: ViewerStateByPost
-  ) => Effect.Effect<Buffer, StoreError>
+  ) => Effect.Effect<JsonText.Bytes<Status>, StoreError>
   /** Returns one `Status` for each item. */
   readonly presentEach: (
     viewer: Account | undefined,
     items: ReadonlyArray<Hydrated>
-  ) => Effect.Effect<ReadonlyArray<Buffer>, StoreError>
+  ) => Effect.Effect<ReadonlyArray<JsonText.Bytes<Status>>, StoreError>
   /** Returns the `Poll` of a status, as the viewer sees it; undefined if it has none. */
   readonly poll: (
     viewer: Account | undefined,
@@ -131,7 +136,7 @@ export interface Page {
  */
 const plainRefillsMax = 1
 
-const emptyList = Effect.succeed(Buffer.from("[]"))
+const emptyList = Effect.succeed(JsonText.bytesOf(JsonText.list<Status>([])))
 
 export const make = (
   hydration: Hydration,

@@ -15,6 +15,7 @@ import * as SideLoads from "../cache/SideLoads.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
 import * as ProfileNames from "../features/accounts/ProfileNames.ts"
 import type { Addresses } from "../http/Addresses.ts"
+import * as JsonText from "../http/JsonText.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as JsonBytes from "./json/JsonBytes.ts"
 
@@ -44,6 +45,14 @@ const render = (row: AccountRow, addresses: Addresses): RenderedAccount => {
   JsonBytes.json(JSON.stringify(AccountJson.entity(row, addresses)))
   return { row, json: JsonBytes.finish(), names: ProfileNames.bucketsOf(row) }
 }
+
+type Entity = ReturnType<typeof AccountJson.entity>
+
+export const jsonOf = ({ json }: RenderedAccount): JsonText.Text<Entity> => JsonText.unchecked(JsonBytes.textOf(json))
+
+/** Converts all at once, which costs less. */
+export const jsonOfAll = (accounts: ReadonlyArray<RenderedAccount>): JsonText.Text<ReadonlyArray<Entity>> =>
+  JsonText.unchecked(JsonBytes.textOf(`[${accounts.map(({ json }) => json).join()}]`))
 
 type Packed = Omit<RenderedAccount, "json" | "names">
 

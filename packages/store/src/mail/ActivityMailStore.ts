@@ -13,7 +13,7 @@ import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isNoOrdinaryPost, kindNumbers } from "../notifications/NotificationRows.ts"
 import { newestBefore, pauseInterval, recipients, unreadInterval } from "./MailRecipients.ts"
 
-export interface Recipient extends Choices {
+export interface Recipient extends Required<Choices> {
   readonly id: AccountId
   readonly no: LocalNo
   readonly shard: number

@@ -21,6 +21,7 @@ import {
   orNull,
   Text,
   Time,
+  type TypeOf,
   Url
 } from "../../http/Output.ts"
 import * as CommunitySchemas from "../community/CommunitySchemas.ts"
@@ -42,7 +43,7 @@ const settings = () => ({
   header_description: Text
 })
 
-const pictures = ["avatar", "avatar_static", "header", "header_static"]
+const pictures = ["avatar", "avatar_static", "header", "header_static"] as const
 
 /** For an account that an app has created. */
 export const appIds = () => ({
@@ -77,6 +78,8 @@ export const Account = entity("Account", "A person, a bot or a group, as others 
   custom: about(optional(map(Anything)), "The custom fields that its app has set"),
   ...appIds()
 }))
+
+export type Account = TypeOf<typeof Account>
 
 export const CredentialAccount = entity("CredentialAccount", "The caller's own account", () => ({
   ...Account.fields(),

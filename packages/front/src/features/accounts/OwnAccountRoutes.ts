@@ -5,12 +5,11 @@
 import type { RateLimits } from "@rookery/store/admission/RateLimits"
 import type { Login, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { MailStore } from "@rookery/store/mail/MailStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, notFound, tooMany } from "../../http/Errors.ts"
+import { notFound, tooMany } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -124,7 +123,7 @@ const endLogins = (
   request: Request,
   me: Account,
   only?: string
-): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+) =>
   Effect.gen(function*() {
     const ended = yield* deps.oauth.endLogins(me.id, {
       except: request.identity!.tokenHash,

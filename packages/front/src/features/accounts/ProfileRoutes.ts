@@ -23,9 +23,9 @@ interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings"
   readonly relations: RelationStore["Service"]
 }
 
-type Render = (row: AccountRow) => Effect.Effect<unknown, StoreError>
+type Render<A> = (row: AccountRow) => Effect.Effect<A, StoreError>
 
-const read = (deps: Needs, path: string, scope: string, render: Render) =>
+const read = <A>(deps: Needs, path: string, scope: string, render: Render<A>) =>
   personal(
     "GET",
     path,
@@ -43,7 +43,7 @@ const uploadsOf = (request: Request) =>
   })
 
 /** Announces that the account changed, and answers with it as its owner sees it. */
-const changed = (deps: Needs, me: Person, row: AccountRow, render: Render) =>
+const changed = <A>(deps: Needs, me: Person, row: AccountRow, render: Render<A>) =>
   Effect.gen(function*() {
     yield* AccountChanges.profile(deps, me)
     return Answer.json(yield* render(row))
@@ -56,7 +56,7 @@ const pictureFields = {
   ...CropInput.descriptions
 }
 
-const update = (deps: Needs, path: string, render: Render) =>
+const update = <A>(deps: Needs, path: string, render: Render<A>) =>
   withRateClass(
     "upload",
     withFiles(
@@ -74,7 +74,7 @@ const update = (deps: Needs, path: string, render: Render) =>
     )
   )
 
-const removePicture = (deps: Needs, which: ProfilePicture, render: Render) =>
+const removePicture = <A>(deps: Needs, which: ProfilePicture, render: Render<A>) =>
   personal("DELETE", `/api/v1/profile/${which}`, "write:accounts", (_, me) =>
     Effect.gen(function*() {
       yield* deps.attachments.setProfilePicture(me.id, which, null)
@@ -82,12 +82,12 @@ const removePicture = (deps: Needs, which: ProfilePicture, render: Render) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const credentials: Render = (row) =>
+  const credentials = (row: AccountRow) =>
     Effect.map(deps.relations.ownState(row.id), ({ followRequests, safetyModeEnd }) => ({
       ...AccountJson.credentials(row, deps.settings, followRequests),
       ...safetyModeEnd && { safety_mode_ends_at: safetyModeEnd.toISOString() }
     }))
-  const profile: Render = (row) => Effect.succeed(AccountJson.profile(row, deps.settings))
+  const profile = (row: AccountRow) => Effect.succeed(AccountJson.profile(row, deps.settings))
   return [
     documented(core(read(deps, "/api/v1/accounts/verify_credentials", "profile", credentials)), {
       summary: "My account",

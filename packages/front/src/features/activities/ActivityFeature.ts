@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
+import { documented, personal, withRateClass } from "../../http/Route.ts"
 import type { Feature } from "../Feature.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -12,7 +12,7 @@ import * as CustomInput from "./CustomInput.ts"
 
 type Needs = Pick<Deps, "calls" | "hydration" | "reader">
 
-const merge = (deps: Needs): Route =>
+const merge = (deps: Needs) =>
   personal("PATCH", "/api/x/statuses/:id/custom", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const id = yield* Input.postId(request.params[0]!)

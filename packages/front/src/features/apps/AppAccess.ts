@@ -1,8 +1,9 @@
 /** Which routes take server keys and signed tokens. */
 import type { App } from "@rookery/store/apps/AppStore"
 import { Effect } from "effect"
+import type { Answer } from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
-import type { Handler, Operation, Request, Route } from "../../http/Route.ts"
+import type { Answering, Handler, Operation, Request, Route } from "../../http/Route.ts"
 
 /** The routes with which an app manages its accounts and posts begin with this. They take only a server key. */
 export const serverPath = "/api/x/app/"
@@ -11,10 +12,11 @@ export const statusesPath = `${serverPath}statuses`
 
 const needsServerKey = forbidden("This needs a server key, without the id of an account after it")
 
-export const byServerKey = (handle: (request: Request, app: App) => ReturnType<Handler>): Handler => (request) => {
-  const { account, key } = request.identity!
-  return key === undefined || account !== undefined ? Effect.fail(needsServerKey) : handle(request, key.app)
-}
+export const byServerKey =
+  <A extends Answer>(handle: (request: Request, app: App) => Answering<A>): Handler<A> => (request) => {
+    const { account, key } = request.identity!
+    return key === undefined || account !== undefined ? Effect.fail(needsServerKey) : handle(request, key.app)
+  }
 
 /** These manage or give access to the server. Through them, an app could get access that outlives its key. */
 const closedPaths = ["/api/v1/emails", "/api/x/account", "/api/x/invitations", "/log-in", "/log-out"]

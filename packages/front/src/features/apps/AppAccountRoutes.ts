@@ -12,7 +12,7 @@ import * as Answer from "../../http/Answer.ts"
 import { ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, type Handler, type Request, type Route, route, type RouteDoc, token } from "../../http/Route.ts"
+import { type Answering, type DocOf, documented, type Request, type Route, route, token } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
@@ -34,11 +34,11 @@ const AppAccount = Output.entity("AppAccount", "An account of an app", () => ({
 }))
 
 /** A route below `accountsPath`, which takes only a server key that acts for nobody. */
-export const forServer = (
+export const forServer = <A extends Answer.Answer = never, D extends Output.Answers = never>(
   method: Route["method"],
   path: string,
-  doc: RouteDoc,
-  handle: (request: Request, app: App) => ReturnType<Handler>,
+  doc: DocOf<A, D>,
+  handle: (request: Request, app: App) => Answering<A>,
   scope = method === "GET" ? "read:accounts" : "write:accounts"
 ): Route =>
   documented(
@@ -90,7 +90,7 @@ const entityOf = ({ settings }: Needs, externalId: string, row: AccountRow) => (
   account: AccountJson.entity(row, settings)
 })
 
-const answer = (...given: Parameters<typeof entityOf>): Answer.Answer => Answer.json(entityOf(...given))
+const answer = (...given: Parameters<typeof entityOf>) => Answer.json(entityOf(...given))
 
 const idsMax = 100
 

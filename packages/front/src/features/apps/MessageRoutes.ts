@@ -22,7 +22,7 @@ const entityOf = ({ appName, custom, id, text, url }: AppMessage) => ({
   app_name: appName,
   text,
   url,
-  custom: custom === null ? null : CustomFields.valueOf(custom)
+  custom: custom === null ? null : CustomFields.valueOf(custom) ?? null
 })
 
 /** The entities for notifications, by id. */

@@ -42,7 +42,7 @@ type AuthRequest = AuthorizeRequest.AuthorizeRequest
 type Answering = Effect.Effect<Answer, ApiError | StoreError>
 
 /** Redirects with status 303, so that the browser uses GET next. */
-export const goTo = (location: string, headers: ReadonlyArray<string> = []): Answer => ({
+export const goTo = (location: string, headers: ReadonlyArray<string> = []): Answer<""> => ({
   status: 303,
   body: "",
   type: "text/plain; charset=utf-8",

@@ -56,7 +56,7 @@ const decodeRevoke = Input.decoder(Schema.Struct({
 
 export const tokenEntity = (token: string, scopes: string, createdAt: number) => ({
   access_token: token,
-  token_type: "Bearer",
+  token_type: "Bearer" as const,
   scope: scopes,
   created_at: Math.floor(createdAt / 1_000)
 })

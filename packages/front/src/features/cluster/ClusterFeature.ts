@@ -9,7 +9,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { entity } from "../../http/Output.ts"
+import { named } from "../../http/Output.ts"
 import { core, documented, personal } from "../../http/Route.ts"
 import type { Feature } from "../Feature.ts"
 import { administrative } from "../moderation/AdminAccess.ts"
@@ -28,13 +28,13 @@ const decodeCell = Input.decoder(Schema.Struct({
 const overviewDoc = {
   summary: "The cells of the server, and the processes, shards and links of one. It waits a second for them at most",
   input: decodeCell,
-  answer: entity("Cluster", "The state of the cluster", () => ClusterView.Cluster.fields),
+  answer: named<typeof ClusterView.Cluster.Type>("Cluster", "The state of the cluster", () => ClusterView.Cluster),
   errors: { 404: "No cell has this name" }
 }
 
 const wayDoc = {
   summary: "How a public post reaches its readers in each cell. This is today's state, not a record",
-  answer: entity("PostWay", "The actors and followers of a post", () => ClusterView.Way.fields),
+  answer: named<typeof ClusterView.Way.Type>("PostWay", "The actors and followers of a post", () => ClusterView.Way),
   errors: { 404: "The post does not exist, or is not public" }
 }
 

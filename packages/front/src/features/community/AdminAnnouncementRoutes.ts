@@ -63,7 +63,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     ...AnnouncementJson.entity(one, board.current(), settings),
     text: one.text,
     content_type: one.isMarkdown === true ? "text/markdown" : "text/plain"
-  })
+  } as const)
   const saved = (one: Announcement) => Effect.map(board.reload, () => Answer.json(entity(one)))
   return [
     administrative(deps, "GET", "announcements", "admin:read", {

@@ -37,10 +37,10 @@ export const routes = ({ announcements, community, settings }: Needs): ReadonlyA
     documented(
       core(route("GET", "/api/v1/announcements", optional(), ({ identity }) => {
         const now = board.current()
-        const shown = AnnouncementJson.shownOn(now)
-        if (!identity?.account || shown.length === 0) return Effect.succeed(Answer.json([]))
+        const me = identity?.account
+        const shown = me ? AnnouncementJson.shownOn(now) : []
         return Effect.map(
-          announcements.actionsOf(identity.account.id),
+          me && shown.length > 0 ? announcements.actionsOf(me.id) : Effect.succeed([]),
           (actions) => Answer.json(shown.map((one) => AnnouncementJson.entity(one, now, settings, actions)))
         )
       })),

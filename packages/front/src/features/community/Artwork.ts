@@ -3,6 +3,7 @@ import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import * as FairQueue from "../../admission/FairQueue.ts"
+import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, noRoom } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import { type Request, type Route, withFiles } from "../../http/Route.ts"
@@ -38,6 +39,6 @@ export const makeEncode = (pixelsMax: number, disks: Disks | undefined): Encode 
   }
 }
 
-export const withImage = (route: Route): Route => withFiles([field], route)
+export const withImage = <A extends Answer>(route: Route<A>): Route<A> => withFiles([field], route)
 
 export const newKey = (): string => randomBytes(16).toString("hex")

@@ -14,6 +14,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { optionalText, refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as Picture from "../media/pictures/Picture.ts"
@@ -46,13 +47,15 @@ export const makePictureCache = (artwork: ArtworkStore["Service"]): Effect.Effec
   })
 
 /** Renders the list again only when the emoji change, or the signatures of their URLs. */
-const list = ({ community, settings }: Needs): Route => {
-  let last: { catalogue: Emoji.Catalogue; signed: string | undefined; body: Buffer } | undefined
+const list = ({ community, settings }: Needs) => {
+  let last:
+    | { catalogue: Emoji.Catalogue; signed: string | undefined; body: JsonText.Bytes<Array<Emoji.Entity>> }
+    | undefined
   return route("GET", "/api/v1/custom_emojis", open, () => {
     const [catalogue, signed] = [community.emoji.current(), settings.mediaQuery?.("")]
     if (last?.catalogue !== catalogue || last.signed !== signed) {
       const offered = catalogue.all.filter(({ isInPicker }) => isInPicker).map((one) => Emoji.entity(one, settings))
-      last = { catalogue, signed, body: Buffer.from(JSON.stringify(offered)) }
+      last = { catalogue, signed, body: JsonText.bytesOf(JsonText.of(offered)) }
     }
     return Effect.succeed(Answer.bytes(last.body))
   })

@@ -49,7 +49,8 @@ const defaultIcon: Answer.Answer = {
   cache: briefly
 }
 
-const file = (path: string, handle: Handler): Route => core(withRateClass("file", route("GET", path, open, handle)))
+const file = <A extends Answer.Answer>(path: string, handle: Handler<A>): Route<A> =>
+  core(withRateClass("file", route("GET", path, open, handle)))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { artwork, community, encode, settings } = deps

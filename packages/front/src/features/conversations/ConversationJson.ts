@@ -2,6 +2,7 @@
 import type { Conversation } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 
@@ -26,9 +27,7 @@ export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<
       "offered",
       null
     )
-    const statuses: ReadonlyArray<{ readonly id: string }> = JSON.parse(
-      (yield* deps.reader.present(me, items)).toString("utf8")
-    )
+    const statuses = JsonText.parse(yield* deps.reader.present(me, items))
     const lastOf = new Map(statuses.map((status) => [status.id, status]))
     return conversations.flatMap((conversation) => {
       const last = lastOf.get(String(conversation.lastPost))

@@ -130,11 +130,11 @@ const remove = (deps: Needs) => personal("DELETE", "/api/v2/filters/:id", "write
   ))
 
 /** Answers with a part of one of the caller's filters; 404 if there is none. */
-const part = (
+const part = <A>(
   deps: Needs,
   pattern: string,
   isIt: (id: string) => Test,
-  render: (filter: Filter, id: string) => unknown
+  render: (filter: Filter, id: string) => A
 ) =>
   personal("GET", pattern, "read:filters", (request, me) =>
     Effect.gen(function*() {

@@ -136,10 +136,10 @@ export const reveal = (
     })
   })
 
-const actions = [null, "like", "repost", "reply"]
+const actions = [null, "like", "repost", "reply"] as const
 
 /** Returns a source as the API has it. */
-export const sourceJson = ({ account, emojis, hashtag, kind }: Revealed, source: Score.Source): object => {
+export const sourceJson = ({ account, emojis, hashtag, kind }: Revealed, source: Score.Source) => {
   if (source === "followed_hashtag") return { source, hashtag }
   if (source !== "followees_engaged") return { source }
   const { displayName, id, username } = account!

@@ -1,8 +1,7 @@
 /** Explains why a post is in a reader's "For you", or why it is not. */
 import * as Score from "@rookery/domain/forYou/Score"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { type ApiError, unavailable } from "../../http/Errors.ts"
+import { unavailable } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Entries from "./Entries.ts"
 import * as Pipeline from "./Pipeline.ts"
@@ -18,7 +17,7 @@ const scored = ({ scoring }: Reader.Reader, entry: Entries.Revealed, isListed: b
   const sources = Score.strongestFirst(entry.signals, scoring)
   return {
     shown: isListed,
-    reason: isListed ? sources[0] : "not_listed" satisfies Absence,
+    reason: isListed ? sources[0]! : "not_listed" satisfies Absence,
     score: Entries.rounded(Score.sumOf(entry.signals, scoring) * entry.factor),
     show_less_factor: entry.factor,
     sources: sources.map((source) =>
@@ -35,7 +34,7 @@ export const explain = (
   deps: Sources.Needs,
   reader: Reader.Reader,
   item: Hydrated
-): Effect.Effect<object, ApiError | StoreError> =>
+) =>
   Effect.gen(function*() {
     const { id } = item.rendered
     const refusal = Reader.refusalOf(reader, item)

@@ -5,10 +5,12 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { Status } from "../posts/PostSchemas.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as Explanation from "./Explanation.ts"
 import * as ForYouSchemas from "./ForYouSchemas.ts"
@@ -38,16 +40,17 @@ const decodeControls = Input.decoder(Schema.Struct({
 
 const isOff = notFound('The owner of this server has turned "For you" off')
 
-const ifOn = (deps: Needs, route: Route): Route => ({
+const ifOn = <A extends Answer.Answer>(deps: Needs, route: Route<A>): Route<A> => ({
   ...route,
   handle: (request) => optionsOf(deps.settings).for_you ? route.handle(request) : Effect.fail(isOff)
 })
 
 /** Returns the list of statuses, each with its reason as a last key. */
-const withReasons = (statuses: ReadonlyArray<Buffer>, reasons: ReadonlyArray<object>): Buffer => {
+const withReasons = (statuses: ReadonlyArray<Buffer>, reasons: ReadonlyArray<Pages.Reason>) => {
   const end = (i: number): string => `,"for_you":${JSON.stringify(reasons[i])}}${i < statuses.length - 1 ? "," : ""}`
   const parts = statuses.flatMap((status, i) => [status.subarray(0, -1), Buffer.from(end(i))])
-  return Buffer.concat([Buffer.from("["), ...parts, Buffer.from("]")])
+  type Ranked = Status & { readonly for_you: Pages.Reason }
+  return JsonText.unchecked<ReadonlyArray<Ranked>>(Buffer.concat([Buffer.from("["), ...parts, Buffer.from("]")]))
 }
 
 const timeline = (deps: Needs) =>

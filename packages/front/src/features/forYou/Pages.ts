@@ -29,11 +29,15 @@ export interface Wanted {
   readonly marksSeen: boolean
 }
 
+export type Reason =
+  | ReturnType<typeof Entries.sourceJson> & { readonly earlier?: boolean }
+  | { readonly source: "common_list" }
+
 export interface Page {
   readonly isPersonal: boolean
   readonly items: ReadonlyArray<Hydrated>
   /** The strongest source of each item, as the API has it. */
-  readonly reasons: ReadonlyArray<object>
+  readonly reasons: ReadonlyArray<Reason>
   /** Undefined at the end. */
   readonly next: string | undefined
 }

@@ -9,7 +9,7 @@ import * as AdminAccess from "../moderation/AdminAccess.ts"
 import * as ForYouSchemas from "./ForYouSchemas.ts"
 import type * as Reader from "./Reader.ts"
 
-const originOf = (given: Score.Settings, inUse: Score.Settings, source: Score.Source): string => {
+const originOf = (given: Score.Settings, inUse: Score.Settings, source: Score.Source) => {
   if (inUse.weights[source] !== given.weights[source]) return "learned"
   const isLearnable = Tuning.learned.some((one) => one === source)
   const isSet = isLearnable
@@ -35,7 +35,7 @@ const entity = (given: Score.Settings, tuning: Tuning.Tuning | undefined) => {
       source,
       weight: inUse.weights[source],
       origin: originOf(given, inUse, source)
-    }))
+    } as const))
   }
 }
 

@@ -65,7 +65,7 @@ const path = (deps: Needs) =>
     }))
 
 /** One question can load a thousand lists of follows. */
-const asSearch = (route: Route): Route => extra(withRateClass("search", route))
+const asSearch = <A extends Answer.Answer>(route: Route<A>): Route<A> => extra(withRateClass("search", route))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> =>
   [

@@ -118,7 +118,7 @@ const find = (deps: Needs, me: Account, limit: number) =>
 
 const entity = (deps: Needs, row: AccountRow) => AccountJson.entity(row, deps.settings)
 
-const list = (deps: Needs, pattern: string, present: (found: Found) => unknown) =>
+const list = <const A>(deps: Needs, pattern: string, present: (found: Found) => A) =>
   extra(personal("GET", pattern, "read", (request, me) =>
     Effect.gen(function*() {
       const { limit } = Input.offsetBounds(yield* decode(request.fields), pageDefault, pageMost)

@@ -1,11 +1,11 @@
 /** Renders groups: their account, with what only groups have, and what the viewer is to them. */
 import type { Group, Membership, Unread } from "@rookery/store/groups/GroupStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
+import { found } from "../RouteSteps.ts"
 import * as UnreadPosts from "./UnreadPosts.ts"
 
 export type Needs = Pick<Deps, "accounts" | "groups" | "reader" | "settings">
@@ -52,8 +52,7 @@ export const answer = (
   deps: Needs,
   viewer: Account | undefined,
   group: Group
-): Effect.Effect<Answer.Answer, StoreError> =>
-  Effect.map(entities(deps, viewer, [group]), ([entity]) => Answer.json(entity))
+) => Effect.flatMap(entities(deps, viewer, [group]), ([entity]) => Effect.map(found(entity), Answer.json))
 
 /** The accounts of the groups that notifications are about, by the ids of their events. */
 export const ofEvents = Effect.fnUntraced(function*(deps: Needs, ids: ReadonlyArray<bigint>) {

@@ -7,6 +7,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
@@ -120,7 +121,7 @@ const reports = (deps: Needs) =>
             comment,
             created_at: new Date(createdAt).toISOString(),
             target_account: row === undefined ? null : AccountJson.entity(row, deps.settings),
-            statuses: JSON.parse(statuses.toString("utf8")) as unknown
+            statuses: JsonText.parse(statuses)
           }
         }),
         { concurrency: 4 }

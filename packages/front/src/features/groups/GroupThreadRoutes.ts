@@ -3,6 +3,7 @@ import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Route, route } from "../../http/Route.ts"
@@ -27,11 +28,15 @@ const GroupThread = Output.entity("GroupThread", "A first post in a group, and t
 }))
 
 /** `statuses` has the JSON of each post. */
-const entityOf = ({ first, ids, isCut, latest }: ThreadSummaries.Summary, statuses: ReadonlyMap<bigint, Buffer>) => {
-  const [status, ...replies] = [first, ...latest].map(({ rendered }) => statuses.get(rendered.id)!.toString("utf8"))
-  return `{"id":"${first.rendered.id}","status":${status},"replies_count":${ids.length},"reply_ids":${
-    JSON.stringify(ids.map(String))
-  },"latest_replies":[${replies.join()}],"truncated":${isCut}}`
+const entityOf = (
+  { first, ids, isCut, latest }: ThreadSummaries.Summary,
+  statuses: ReadonlyMap<bigint, JsonText.Bytes<PostSchemas.Status>>
+) => {
+  const [status, ...replies] = [first, ...latest].map(({ rendered }) => statuses.get(rendered.id)!)
+  return JsonText.object(
+    { id: String(first.rendered.id), replies_count: ids.length, reply_ids: ids.map(String), truncated: isCut },
+    { status: status!, latest_replies: JsonText.list(replies) }
+  )
 }
 
 const list = (deps: Needs) =>
@@ -44,7 +49,7 @@ const list = (deps: Needs) =>
       const items = summaries.flatMap(({ first, latest }) => [first, ...latest])
       const json = yield* deps.reader.presentEach(viewer, items)
       const statuses = new Map(items.map(({ rendered }, i) => [rendered.id, json[i]!]))
-      const body = Buffer.from(`[${summaries.map((one) => entityOf(one, statuses)).join()}]`)
+      const body = JsonText.bytesOf(JsonText.list(summaries.map((one) => entityOf(one, statuses))))
       const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
       return Answer.partial(
         EdgeCaching.cacheable(request, deps.settings.limits, Answer.bytes(body, link)),

@@ -6,6 +6,7 @@ import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
@@ -68,8 +69,7 @@ const list = (deps: Needs) =>
       const important = markings.filter(({ post }) => items.some(({ rendered }) => rendered.id === post)).map((
         { isAcknowledged, markedAt, post }
       ) => ({ status_id: String(post), marked_at: markedAt.toISOString(), acknowledged: isAcknowledged }))
-      const statuses = (yield* deps.reader.present(me, items)).toString("utf8")
-      return { status: 200, body: `{"important":${JSON.stringify(important)},"statuses":${statuses}}` }
+      return Answer.bytes(JsonText.object({ important }, { statuses: yield* deps.reader.present(me, items) }))
     }))
 
 const mark = Effect.fnUntraced(function*(deps: Needs) {

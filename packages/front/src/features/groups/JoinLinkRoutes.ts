@@ -51,7 +51,7 @@ const LinkAnswer = Output.object({
   }))
 })
 
-const answerOf = ({ settings }: Needs, link: Invitation | undefined): Answer.Answer => {
+const answerOf = ({ settings }: Needs, link: Invitation | undefined) => {
   if (link === undefined) return Answer.json({ link: null })
   const { code, uses } = link
   const applicant = { isInvited: Joining.invitesToServer(settings, link), isVouchedFor: false, network: undefined }

@@ -83,7 +83,7 @@ const add = (deps: Needs) =>
       )
       const featured = yield* feature(deps, me, tag)
       const { username } = yield* activeAccount(deps, me.id)
-      return Answer.json((yield* entities(deps, username, [featured]))[0])
+      return Answer.json((yield* entities(deps, username, [featured]))[0]!)
     }))
 
 const remove = (deps: Needs) =>
@@ -111,7 +111,7 @@ const setFeatured = (deps: Needs, name: "feature" | "unfeature") =>
     Effect.gen(function*() {
       const tag = yield* tagNamed(request.params[0]!)
       yield* name === "feature" ? feature(deps, me, tag) : deps.featuredTags.unfeature(me.id, { tag })
-      return Answer.json((yield* tagList(deps, [tag], me))[0])
+      return Answer.json((yield* tagList(deps, [tag], me))[0]!)
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -47,7 +47,7 @@ const setFollowed = (deps: Needs, following: boolean) =>
           )
         }
         yield* HashtagChanges.followed(deps, me, result._tag === "Changed" ? result.outboxId : undefined)
-        return Answer.json((yield* tagList(deps, [tag], me))[0])
+        return Answer.json((yield* tagList(deps, [tag], me))[0]!)
       })
   )
 

@@ -101,11 +101,11 @@ const dimension = (deps: Needs, fields: Fields, time: Time, key: string) =>
   Effect.map(dimensionData(deps, fields, time, key), (data) => data === undefined ? [] : [{ key, data }])
 
 /** Answers one key after the other, so that a request uses one connection. */
-const forKeys = (
+const forKeys = <A>(
   deps: Needs,
   fields: Fields,
-  answer: (deps: Needs, fields: Fields, time: Time, key: string) => Found<ReadonlyArray<object>>
-): Found<ReadonlyArray<object>> =>
+  answer: (deps: Needs, fields: Fields, time: Time, key: string) => Found<ReadonlyArray<A>>
+): Found<ReadonlyArray<A>> =>
   Effect.gen(function*() {
     const time = yield* timeOf(fields, daysMax.counts)
     return (yield* Effect.forEach(yield* keysOf(fields), (key) => answer(deps, fields, time, key))).flat()
@@ -134,7 +134,7 @@ const days = {
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const ask = (path: string, answer: (fields: Fields) => Found<unknown>): Route =>
+  const ask = <A>(path: string, answer: (fields: Fields) => Found<A>) =>
     extra(withRateClass(
       "search",
       staffRoute(

@@ -3,7 +3,7 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import { fileMegabytesMax } from "@rookery/domain/instance/OptionLimits"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
-import { Effect, Schema } from "effect"
+import { Effect, Record, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, withCode } from "../../http/Errors.ts"
@@ -48,9 +48,7 @@ const shown = ({ instance, settings }: Needs) =>
       post_characters_fixed: settings.isPostLengthFixed === true,
       file_megabytes_max: megabytesMax(settings),
       sends_mail: settings.mail !== undefined,
-      fixed_by: Object.fromEntries(
-        InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
-      )
+      fixed_by: Record.mapEntries(fieldNames, (field, name) => [field, settings.fixedBy?.[name] ?? null])
     }))
 
 const fixed = (variable: string): Detail => ({

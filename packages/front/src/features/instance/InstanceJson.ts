@@ -102,7 +102,7 @@ export const v1 = (settings: FrontSettings, totals: Totals, isHeld = false) => (
 
 const timelinesAccess = (isMembersOnly: boolean) => {
   const access = isMembersOnly ? "authenticated" : "public"
-  const both = { local: access, remote: access }
+  const both = { local: access, remote: access } as const
   return { live_feeds: both, hashtag_feeds: both, trending_link_feeds: both }
 }
 

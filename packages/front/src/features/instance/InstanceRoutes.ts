@@ -37,13 +37,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const publicTotals = Effect.suspend(() =>
     settings.isBackendOnly === true ? Effect.succeed({ accounts: 0, posts: 0, activeMonth: 0 }) : totals
   )
-  const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
+  const withTotals = <A>(pattern: string, render: (totals: InstanceJson.Totals) => A) =>
     route("GET", pattern, open, () => Effect.map(publicTotals, (now) => Answer.json(render(now))))
-  const nodeinfo = (now: InstanceJson.Totals | undefined) =>
-    Answer.text(
-      JSON.stringify(now ? InstanceJson.nodeinfo(settings, now) : InstanceJson.nodeinfoWithoutCounts(settings)),
-      nodeinfoType
-    )
+  const nodeinfo = (now: InstanceJson.Totals | undefined) => ({
+    ...Answer.json(now ? InstanceJson.nodeinfo(settings, now) : InstanceJson.nodeinfoWithoutCounts(settings)),
+    type: nodeinfoType
+  })
   return [
     documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now, holdsAllSignUps()))), {
       summary: "About the server, for older clients",

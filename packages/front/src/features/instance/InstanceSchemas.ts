@@ -8,7 +8,6 @@ import {
   Count,
   each,
   entity,
-  type Fields,
   Flag,
   Html,
   list,
@@ -21,9 +20,10 @@ import {
   Text,
   Url
 } from "../../http/Output.ts"
+import { recordOf } from "../../http/Records.ts"
 import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 
-const counts = (...names: ReadonlyArray<string>) => each(names, Count)
+const counts = <Name extends string>(...names: ReadonlyArray<Name>) => each(names, Count)
 
 const limits = () => ({
   accounts: object(counts(
@@ -135,16 +135,16 @@ export const OAuthMetadata = entity("OAuthMetadata", "The metadata of the OAuth 
 const byType: Readonly<Record<string, Shape>> = { boolean: Flag, number: Count, string: Text }
 
 /** An option has the type of its default. */
-const options = (wrap: (shape: Shape) => Shape): Fields =>
-  Object.fromEntries(Options.names.map((name) => {
+const options = (wrap: (shape: Shape) => Shape) =>
+  recordOf(Options.names, (name) => {
     const { doc, fallback } = Options.definitions[name]
-    return [name, about(wrap(Array.isArray(fallback) ? list(Text) : byType[typeof fallback] ?? Anything), doc)]
-  }))
+    return about(wrap(Array.isArray(fallback) ? list(Text) : byType[typeof fallback] ?? Anything), doc)
+  }) as { readonly [Name in Options.Name]: Shape<Options.Options[Name]> }
 
 /** The options in a request. Their definitions check them, not a Schema. */
 export const sentOptions: Reader = { schema: Schema.suspend(() => object(options(optional))) }
 
-const texts = ["title", "description", "contact_email"]
+const texts = ["title", "description", "contact_email"] as const
 
 export const ServerSettings = entity("ServerSettings", "What the owner can change while the server runs", () => ({
   ...each(texts, Text),

@@ -14,7 +14,7 @@ const lists: ReadonlyArray<readonly [pattern: string, access: Access]> = [
   ["/api/v1/instance/domain_blocks", open]
 ]
 
-const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: unknown]> = [
+const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: Record<string, unknown>]> = [
   // There are no annual reports.
   ["/api/v1/annual_reports", person("read:accounts"), { annual_reports: [], accounts: [], statuses: [] }],
   ["/api/v1/annual_reports/:year/state", person("read:accounts"), { state: "ineligible" }],

@@ -42,12 +42,12 @@ const webfinger = (deps: Needs) => route("GET", "/.well-known/webfinger", open, 
     const row = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
     if (row === undefined || row.disabledAt !== null) return yield* Effect.fail(notFound())
     const profile = AccountJson.profileUrl(publicUrl, row.username)
-    const body = JSON.stringify({
+    const answer = Answer.json({
       subject: `acct:${row.username}@${hostOf(publicUrl)}`,
       aliases: [profile, AccountJson.actorUri(publicUrl, row.username)],
       links: [{ rel: "http://webfinger.net/rel/profile-page", type: "text/html", href: profile }]
     })
-    return Answer.text(body, "application/jrd+json; charset=utf-8")
+    return { ...answer, type: "application/jrd+json; charset=utf-8" }
   }))
 
 const hostMeta = (publicUrl: string): ReadonlyArray<Route> => {
@@ -73,7 +73,7 @@ const hostMeta = (publicUrl: string): ReadonlyArray<Route> => {
 }
 
 /** Metadata of the OAuth server (RFC 8414), with the contract's additions. */
-const authorizationServer = ({ settings }: Needs): Route => {
+const authorizationServer = ({ settings }: Needs) => {
   const { publicUrl } = settings
   const answer = Answer.json({
     issuer: `${publicUrl}/`,

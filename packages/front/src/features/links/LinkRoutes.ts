@@ -11,6 +11,7 @@ import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, extra, open, optional, type Route, route } from "../../http/Route.ts"
@@ -19,7 +20,7 @@ import { isPromoted } from "../../read/Rules.ts"
 import { historyOf } from "../hashtags/TagJson.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, found, viewerOf } from "../RouteSteps.ts"
-import { type Reviewed, reviewRoutes } from "../trends/TrendReviewRoutes.ts"
+import { reviewRoutes } from "../trends/TrendReviewRoutes.ts"
 import * as LinkSchemas from "./LinkSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "reader" | "remotePosts" | "settings"> {
@@ -44,11 +45,10 @@ const entitiesOf = Effect.fnUntraced(function*(deps: Needs, links: ReadonlyArray
     const item = visible.find((one) => link.posts.includes(one.rendered.id) && urlOf(deps, one) !== undefined)
     return item === undefined ? [] : [{ link, item }]
   })
-  const bytes = yield* deps.reader.present(undefined, shown.map(({ item }) => item))
-  const statuses: ReadonlyArray<{ readonly card: object }> = JSON.parse(bytes.toString("utf8"))
+  const statuses = JsonText.parse(yield* deps.reader.present(undefined, shown.map(({ item }) => item)))
   return shown.map(({ item, link: { days, id } }, i) => ({
     id,
-    entity: { ...statuses[i]!.card, url: urlOf(deps, item)!, history: historyOf(days) }
+    entity: { ...statuses[i]!.card!, url: urlOf(deps, item)!, history: historyOf(days) }
   }))
 })
 
@@ -83,24 +83,24 @@ const timeline = (deps: Needs) =>
       return Answer.partial(Answer.bytes(yield* deps.reader.present(viewer, items), headers), isPartial)
     }))
 
-const reviewedLinks = (deps: Needs): Reviewed<string> => ({
+const reviewedLinks = (deps: Needs) => reviewRoutes(deps, {
   kind: "link",
   path: "links",
   fields: () => ({ id: Output.Id, ...LinkSchemas.TrendingLink.fields() }),
   candidates: deps.linkTrends.candidates,
   keyOf: (id) => found(Snowflake.parse(id)?.toString()),
-  show: Effect.fnUntraced(function*(ids) {
+  show: Effect.fnUntraced(function*(ids: ReadonlyArray<string>) {
     const shown = yield* entitiesOf(deps, yield* deps.linkTrends.describe(ids))
     return shown.map(({ entity, id }) => ({ key: id, entity: { id, ...entity }, about: { subject: entity.url } }))
   })
 })
 
 /** A publisher's id is its host name. So the staff can decide about one before its first link. */
-const reviewedPublishers = ({ linkTrends }: Needs): Reviewed<string> => ({
+const reviewedPublishers = (deps: Needs) => reviewRoutes(deps, {
   kind: "publisher",
   path: "links/publishers",
   fields: () => ({ id: Output.about(Output.Id, "The host name"), domain: Output.Text }),
-  candidates: linkTrends.publishers,
+  candidates: deps.linkTrends.publishers,
   keyOf: (id) =>
     found(id.length <= 253 && id.includes(".") && URL.parse(`http://${id}`)?.hostname === id ? id : undefined),
   show: (hosts) =>
@@ -120,6 +120,6 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: Output.partial(Output.paged(PostSchemas.Status)),
     errors: { 404: "Nobody has shared it" }
   }),
-  ...reviewRoutes(deps, reviewedLinks(deps)),
-  ...reviewRoutes(deps, reviewedPublishers(deps))
+  ...reviewedLinks(deps),
+  ...reviewedPublishers(deps)
 ]

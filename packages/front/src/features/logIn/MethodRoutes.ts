@@ -14,15 +14,7 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
-import {
-  alsoFor,
-  documented,
-  personal,
-  type Request,
-  type Route,
-  type RouteDoc,
-  withRateClass
-} from "../../http/Route.ts"
+import { alsoFor, type DocOf, documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import type { Account } from "../auth/Identity.ts"
 import { remainingAccount } from "../RouteSteps.ts"
@@ -52,8 +44,11 @@ const decodePasskey = Input.decoder(Schema.Struct({ name: Input.Text, credential
 
 const passwordField = { password: "The current password, if the account has one" }
 
-const change = (pattern: string, doc: RouteDoc, handle: Parameters<typeof personal>[3]): Route =>
-  documented(withRateClass("log-in", personal("POST", `${path}/${pattern}`, "write", handle)), doc)
+const change = <A extends Answer.Answer = never, D extends Output.Answers = never>(
+  pattern: string,
+  doc: DocOf<A, D>,
+  handle: Parameters<typeof personal<A>>[3]
+): Route => documented(withRateClass("log-in", personal("POST", `${path}/${pattern}`, "write", handle)), doc)
 
 const tokenOf = (request: Request): string => request.identity!.tokenHash
 
@@ -63,7 +58,10 @@ const confirm = (deps: Needs, request: Request, me: Account) =>
     () => MethodChanges.count(deps, me.id)
   )
 
-const entityOf = ({ createdAt, handle, id, kind, name, usedAt }: Method) => ({
+const entityOf = (
+  kind: Exclude<Method["kind"], "recovery">,
+  { createdAt, handle, id, name, usedAt }: Omit<Method, "kind">
+) => ({
   id: String(id),
   type: kind,
   name,
@@ -80,7 +78,7 @@ const read = (deps: Needs): Route =>
         const found = yield* deps.accounts.credentials((yield* remainingAccount(deps, me.id)).username)
         const provider = deps.ssoProvider.current()
         return Answer.json({
-          methods: methods.filter(({ kind }) => kind !== "recovery").map(entityOf),
+          methods: methods.flatMap(({ kind, ...rest }) => kind === "recovery" ? [] : [entityOf(kind, rest)]),
           recovery_codes_left: methods.filter(({ kind }) => kind === "recovery").length,
           second_factor_required: (yield* deps.accounts.secondFactor(me.id)).isRequired,
           has_password: typeof found?.passwordHash === "string",

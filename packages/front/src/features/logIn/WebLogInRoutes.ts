@@ -4,13 +4,12 @@
  */
 import { type OAuthStore, webAppClientId } from "@rookery/store/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
+import { forbidden, unauthorized } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -171,7 +170,7 @@ const exchange = (deps: Needs) =>
     "POST",
     tokenPath,
     open,
-    (request): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+    (request) =>
       Effect.gen(function*() {
         if (!isFromOwnPage(deps, request.headers)) {
           return yield* Effect.fail(forbidden("Only this server's own pages can get a token here"))

@@ -59,7 +59,7 @@ export const entity = (media: Media.Media, addresses: Addresses, isOpen: boolean
   const linkTo = (key: string): string => isOpen ? urlOf(key, addresses) : ownUrlOf(key, addresses, false)
   return {
     id: String(id),
-    type: clip?.type ?? (file ? "unknown" : "image"),
+    type: clip?.type ?? (file ? "unknown" as const : "image" as const),
     url: file
       ? ownUrlOf(file.key, addresses, isOpen)
       : linkTo(clip?.key ?? Media.keyOf(stem, "original", extension)),

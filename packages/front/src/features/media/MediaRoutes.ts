@@ -10,15 +10,7 @@ import * as Fields from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import { cutShort } from "../../http/input/UploadErrors.ts"
 import * as Output from "../../http/Output.ts"
-import {
-  documented,
-  personal,
-  type Request,
-  type Route,
-  type RouteDoc,
-  withFiles,
-  withRateClass
-} from "../../http/Route.ts"
+import { documented, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { FileUpload } from "../files/FileUpload.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
@@ -78,7 +70,7 @@ const whileConnected = <A, E>(request: Request, work: Effect.Effect<A, E>) => {
 }
 
 /** Pictures are ready within a second or two. Clients of the first version expect that of clips too. */
-const add = (deps: Needs, version: 1 | 2): Route => {
+const add = (deps: Needs, version: 1 | 2) => {
   const { clipUpload, fileUpload } = deps
   const route = personal("POST", `/api/v${version}/media`, "write:media", (request, me) =>
     Effect.gen(function*() {
@@ -149,7 +141,7 @@ const fields = {
   focus: "The point to keep in a cropped picture, such as `0.5,-1`"
 }
 
-const uploading = (summary: string): RouteDoc => ({
+const uploading = (summary: string) => ({
   summary,
   input: decodeAbout,
   fields,

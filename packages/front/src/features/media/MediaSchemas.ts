@@ -1,7 +1,6 @@
 /** Describes the entity of MediaJson.ts, and the files behind it. */
 import {
   about,
-  type Answers,
   Count,
   Decimal,
   each,
@@ -14,16 +13,17 @@ import {
   oneOf,
   optional,
   orNull,
-  type Shape,
   Text,
   Url
 } from "../../http/Output.ts"
 
-const size = (shape = (one: Shape) => one) => ({
-  width: shape(Count),
-  height: shape(Count),
-  size: shape(Text),
-  aspect: shape(Decimal)
+const size = { width: Count, height: Count, size: Text, aspect: Decimal }
+
+const optionalSize = () => ({
+  width: optional(Count),
+  height: optional(Count),
+  size: optional(Text),
+  aspect: optional(Decimal)
 })
 
 export const MediaAttachment = entity("MediaAttachment", "A picture, a video, an audio file or another file", () => ({
@@ -37,14 +37,14 @@ export const MediaAttachment = entity("MediaAttachment", "A picture, a video, an
   ...each(["remote_url", "preview_remote_url", "text_url"], Null),
   meta: object({
     original: object({
-      ...size(optional),
+      ...optionalSize(),
       frame_rate: optional(Text),
       duration: optional(Decimal),
       bitrate: optional(Decimal)
     }),
-    small: object(size()),
+    small: object(size),
     focus: about(optional(object({ x: Decimal, y: Decimal })), "The point to keep in a cropped picture, from -1 to 1"),
-    ...size(optional),
+    ...optionalSize(),
     length: optional(Text),
     duration: about(optional(Decimal), "Seconds"),
     fps: optional(Count)
@@ -59,7 +59,7 @@ export const MediaAttachment = entity("MediaAttachment", "A picture, a video, an
   }))
 }))
 
-export const storedFile: Answers = [
+export const storedFile = [
   file("*/*"),
   { ...file("*/*", "The part that the header `Range` names"), status: 206 },
   notModified

@@ -7,12 +7,14 @@ import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
+import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, forbidden, invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, documented, type Handler, personal, type Request, type Route, type RouteDoc } from "../../http/Route.ts"
+import type { Answers } from "../../http/Output.ts"
+import { type Answering, core, type DocOf, documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 
-type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Handler>
+type Handle<A extends Answer> = (request: Request, me: Account, role: Roles.Role) => Answering<A>
 
 export const notAllowed = withCode(forbidden("This action is not allowed"), "role_required")
 
@@ -45,14 +47,14 @@ export const requireRole = (
  * Makes routes for a role and those above it, at any path. They also need a scope. Each call reads the account's role
  * from the database. They are `core`, since the staff is needed most while many people come.
  */
-export const staffRoute = (
+export const staffRoute = <A extends Answer>(
   deps: Pick<Deps, "accounts">,
   needed: Roles.Role,
   method: Route["method"],
   path: string,
   scope: string,
-  handle: Handle
-): Route => ({
+  handle: Handle<A>
+): Route<A> => ({
   ...core(
     personal(
       method,
@@ -78,13 +80,13 @@ export const requireRank = (
 /** Makes Rookery's own routes for the staff, below `/api/x/admin/`. */
 export const forRole =
   (needed: Roles.Role) =>
-  (
+  <A extends Answer = never, D extends Answers = never>(
     deps: Pick<Deps, "accounts">,
     method: Route["method"],
     pattern: string,
     scope: string,
-    doc: RouteDoc,
-    handle: Handle
+    doc: DocOf<A, D>,
+    handle: Handle<A>
   ): Route => documented(staffRoute(deps, needed, method, `/api/x/admin/${pattern}`, scope, handle), doc)
 
 export const administrative = forRole("admin")

@@ -7,8 +7,9 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, notFound } from "../../http/Errors.ts"
+import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
@@ -65,7 +66,7 @@ const shown = (
   deps: Needs,
   reader: ModeratedAccount["id"],
   id: ModeratedAccount["id"]
-): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+) =>
   Effect.flatMap(
     deps.moderation.account(id),
     (found) =>
@@ -133,7 +134,7 @@ const setSuspended = (deps: Needs, suspended: boolean) =>
 const withText = (deps: Needs, post: Post) =>
   Effect.gen(function*() {
     const bytes = yield* deps.reader.presentOne(undefined, yield* deps.hydration.fromPost(post))
-    return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
+    return Answer.json({ ...JsonText.parse(bytes), text: post.text })
   })
 
 const removePost = (deps: Needs) =>

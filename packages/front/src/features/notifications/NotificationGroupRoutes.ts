@@ -10,14 +10,15 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Route } from "../../http/Route.ts"
-import * as JsonBytes from "../../read/json/JsonBytes.ts"
-import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
+import { jsonOfAll, type RenderedAccount } from "../../read/RenderedAccounts.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { Status } from "../posts/PostSchemas.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
 import {
   countLimit,
@@ -74,7 +75,7 @@ const partial = (
 /** Groups that the viewer may see, with the JSON of their posts. */
 interface VisibleGroups {
   readonly groups: ReadonlyArray<NotificationGroup>
-  readonly statuses: ReadonlyMap<bigint, Buffer>
+  readonly statuses: ReadonlyMap<bigint, JsonText.Bytes<Status>>
 }
 
 const visible = (
@@ -137,7 +138,7 @@ const results = (
   deps: Needs,
   { groups: shown, statuses }: VisibleGroups,
   options: { readonly withPage: boolean; readonly partial: boolean; readonly fallbackOf?: OwnKinds.FallbackOf }
-): Effect.Effect<string, StoreError> =>
+) =>
   Effect.gen(function*() {
     const full = new Set(shown.flatMap((group) => options.partial ? group.sample.slice(0, 1) : group.sample))
     const rest = new Set(shown.flatMap((group) => group.sample).filter((id) => !full.has(id)))
@@ -157,9 +158,10 @@ const results = (
         return [{ ...entity(group, options.withPage), ...fields, ...fallback }]
       })
     }
-    const texts = [...statuses.values()].map((status) => status.toString("utf8"))
-    const senders = JsonBytes.textOf(listed(full).map(({ json }) => json).join(","))
-    return `{"accounts":[${senders}],${JSON.stringify(body).slice(1, -1)},"statuses":[${texts.join(",")}]}`
+    return JsonText.object(body, {
+      accounts: jsonOfAll(listed(full)),
+      statuses: JsonText.list([...statuses.values()])
+    })
   })
 
 const list = (deps: Needs) =>
@@ -177,7 +179,7 @@ const list = (deps: Needs) =>
         partial: input.expand_accounts === "partial_avatars",
         fallbackOf: OwnKinds.fallbackFor(request)
       })
-      return { status: 200, body, link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors) }
+      return Answer.bytes(body, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
     }))
 
 const read = (deps: Needs) =>
@@ -186,7 +188,7 @@ const read = (deps: Needs) =>
       const group = yield* deps.notifications.group(me.id, request.params[0]!)
       const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
       if (found.groups.length === 0) return yield* Effect.fail(notFound())
-      return { status: 200, body: yield* results(deps, found, { withPage: false, partial: false }) }
+      return Answer.bytes(yield* results(deps, found, { withPage: false, partial: false }))
     }))
 
 /** The contract requires a write scope here. This server accepts a read scope too. */

@@ -10,6 +10,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
@@ -99,7 +100,7 @@ const present = (deps: Needs, me: Account, requests: ReadonlyArray<NotificationR
         updated_at: new Date(request.updatedAt).toISOString(),
         notifications_count: String(request.notifications),
         account: AccountJson.entity(account, deps.settings),
-        last_status: status === undefined ? null : JSON.parse(status.toString("utf8"))
+        last_status: status === undefined ? null : JsonText.parse(status)
       }]
     })
   })

@@ -22,7 +22,7 @@ const categories = {
 const decodeFlags = Input.decoder(Schema.Struct(Record.map(categories, () => Input.maybe(Input.Flag))))
 
 const PolicyV1 = Output.entity("NotificationPolicyV1", "Whose notifications the caller filters or drops", () => ({
-  ...Output.each(Object.keys(categories), Output.Flag),
+  ...Output.each(Record.keys(categories), Output.Flag),
   summary: Output.object({ pending_requests_count: Output.Count, pending_notifications_count: Output.Count })
 }))
 

@@ -8,6 +8,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
@@ -86,7 +87,7 @@ export const pathId = (text: string): Exit.Exit<bigint, ApiError> => {
 
 const jsonFor = (request: Request) => {
   const fallbackOf = OwnKinds.fallbackFor(request)
-  return (one: Notifications.VisibleNotification): string => {
+  return (one: Notifications.VisibleNotification) => {
     const fallback = fallbackOf(one.row.kind, () => JSON.parse(Notifications.json(one)) as Headline.About)
     return Notifications.json({ ...one, fields: { ...one.fields, ...fallback } })
   }
@@ -99,11 +100,8 @@ const list = (deps: Needs) =>
       const notifications = yield* Notifications.page(deps, me, filterOf(input), pageOf(input))
       const [first, last] = [notifications[0]?.row.id, notifications[notifications.length - 1]?.row.id]
       const cursors = first === undefined || last === undefined ? undefined : { first, last }
-      return {
-        status: 200,
-        body: `[${notifications.map(jsonFor(request)).join(",")}]`,
-        link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-      }
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+      return Answer.bytes(JsonText.list(notifications.map(jsonFor(request))), link)
     }))
 
 const read = (deps: Needs) =>
@@ -113,7 +111,7 @@ const read = (deps: Needs) =>
       const [notification] = row === undefined ? [] : yield* Notifications.show(deps, me, [row], null)
       return notification === undefined
         ? yield* Effect.fail(notFound())
-        : { status: 200, body: Notifications.json(notification) }
+        : Answer.bytes(Notifications.json(notification))
     }))
 
 const dismiss = (deps: Needs) =>

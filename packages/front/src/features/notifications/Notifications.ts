@@ -11,12 +11,13 @@ import type {
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import * as JsonText from "../../http/JsonText.ts"
 import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
-import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
-import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
+import { jsonOf, type RenderedAccount } from "../../read/RenderedAccounts.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { Status } from "../posts/PostSchemas.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
 
 export interface NotificationDeps {
@@ -30,7 +31,7 @@ export interface VisibleNotification {
   readonly row: NotificationRow
   readonly from: RenderedAccount
   /** The `Status` entity, as JSON. */
-  readonly status: Buffer | undefined
+  readonly status: JsonText.Bytes<Status> | undefined
   /** The post that `status` shows. */
   readonly item?: Hydrated | undefined
   /** The `report`, `moderation_warning`, `group` or `app_message`. */
@@ -40,7 +41,8 @@ export interface VisibleNotification {
 const presented = ({ reader }: Pick<NotificationDeps, "reader">, viewer: Account, items: ReadonlyArray<Hydrated>) =>
   Effect.map(
     items.length === 0 ? Effect.succeed([]) : reader.presentEach(viewer, items),
-    (texts): ReadonlyMap<bigint, Buffer> => new Map(items.map(({ rendered }, i) => [rendered.id, texts[i]!]))
+    (texts): ReadonlyMap<bigint, JsonText.Bytes<Status>> =>
+      new Map(items.map(({ rendered }, i) => [rendered.id, texts[i]!]))
   )
 
 /**
@@ -52,7 +54,7 @@ export const statuses = (
   viewer: Account,
   ids: ReadonlyArray<bigint>,
   filterContext: FilterContext | null = "notifications"
-): Effect.Effect<ReadonlyMap<bigint, Buffer>, StoreError> => {
+): Effect.Effect<ReadonlyMap<bigint, JsonText.Bytes<Status>>, StoreError> => {
   if (ids.length === 0) return Effect.succeed(new Map())
   return Effect.flatMap(
     deps.reader.visible(viewer, [...new Set(ids)], "named", filterContext),
@@ -117,16 +119,17 @@ export const show = (
   })
 
 /** The `Notification` entity. */
-export const json = ({ fields, from, row, status }: VisibleNotification): string => {
-  const own = JSON.stringify({
-    id: String(row.id),
-    type: row.kind,
-    created_at: new Date(row.createdAt).toISOString(),
-    group_key: row.groupKey,
-    ...fields
-  })
-  return `${own.slice(0, -1)},"account":${JsonBytes.textOf(from.json)},"status":${status?.toString("utf8") ?? "null"}}`
-}
+export const json = ({ fields, from, row, status }: VisibleNotification) =>
+  JsonText.object(
+    {
+      id: String(row.id),
+      type: row.kind,
+      created_at: new Date(row.createdAt).toISOString(),
+      group_key: row.groupKey,
+      ...fields
+    },
+    { account: jsonOf(from), status: status ?? JsonText.nothing }
+  )
 
 /** Returns a page of a person's notifications. */
 export const page = (

@@ -43,7 +43,10 @@ export const isWanted = (kind: NotificationKind, named: Kinds): boolean =>
   !isOwn(kind) || named?.includes(kind) === true
 
 /** Returns the fields that let an app show a kind that it does not know. `about` is only called for such a kind. */
-export type FallbackOf = (kind: NotificationKind, about: () => Headline.About) => object
+export type FallbackOf = (
+  kind: NotificationKind,
+  about: () => Headline.About
+) => { readonly fallback?: ReturnType<typeof fallbackOf> }
 
 const fallbackOf = (about: Headline.About, { headers, identity }: Request) => {
   const title = Headline.textOf(wordsFor({ headers }), about)

@@ -12,9 +12,9 @@ import * as Document from "./Document.ts"
 import * as ReferencePage from "./ReferencePage.ts"
 
 /** These answers are large and open to all, so a request must cost no more than sending the stored bytes. */
-const stored = (settings: FrontSettings, render: () => Answer.Answer): Handler => {
+const stored = <A extends Answer.Answer>(settings: FrontSettings, render: () => A) => {
   const make = () => {
-    const { body, headers = [], ...rest } = render()
+    const { body, headers = [], ...rest }: Answer.Answer = render()
     const tag = `"${createHash("sha1").update(body).digest("base64url")}"`
     const shared = { ...rest, cache: "no-cache", headers: [...headers, "etag", `W/${tag}`, "vary", "Accept-Encoding"] }
     return {
@@ -30,12 +30,14 @@ const stored = (settings: FrontSettings, render: () => Answer.Answer): Handler =
     }
   }
   let made: ReturnType<typeof make> | undefined
-  return (request) =>
+  const handle: Handler = (request) =>
     Effect.sync(() => {
       if (made?.title !== settings.title) made = make()
       if (EdgeCaching.has(request, made.tag)) return made.unchanged
       return Compression.acceptsGzip(request) ? made.gzipped : made.plain
     })
+  // Each of the three answers stands for the rendered one.
+  return handle as Handler<A>
 }
 
 /** `others` returns all that the front serves besides these routes. */

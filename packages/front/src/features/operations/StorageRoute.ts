@@ -33,7 +33,7 @@ const doc = {
 
 /** Each disk once. */
 const disksOf = Effect.fnUntraced(function*(disks: Disks | undefined) {
-  const found = new Map<number, object>()
+  const found = new Map<number, { folder: string; total_bytes: number; free_bytes: number; reserve_bytes: number }>()
   for (const folder of [disks?.databaseFolder, disks?.mediaFolder].filter((one) => one !== undefined)) {
     const { device, freeBytes, reserveBytes, totalBytes } = yield* Effect.orDie(Disk.spaceOf(folder, disks!))
     if (found.has(device) || totalBytes === 0) continue

@@ -25,11 +25,13 @@ const shown = (
 /** Keys that every status has, with their values for a post without parts. */
 export const statusDefaults = { card: null }
 
+type Shown = Partial<ReturnType<typeof shown>>
+
 /** Keeps a default unless the field has a value. */
-const over = (defaults: object) => (blob: PartsBlob | undefined, addresses: Addresses): object => {
+const over = <D extends object>(defaults: D) => (blob: PartsBlob | undefined, addresses: Addresses): D & Shown => {
   if (blob === undefined) return defaults
   const entries = Object.entries<unknown>(shown(Parts.read(blob), addresses))
-  return { ...defaults, ...Object.fromEntries(entries.filter(([, value]) => value !== undefined)) }
+  return { ...defaults, ...Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as Shown }
 }
 
 export const ofStatus = over(statusDefaults)

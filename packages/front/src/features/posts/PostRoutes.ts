@@ -8,7 +8,7 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, optional, type Route, route, type RouteDoc } from "../../http/Route.ts"
+import { documented, optional, type Route, route } from "../../http/Route.ts"
 import { viewerOf } from "../RouteSteps.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import { batch } from "./StatusRoutes.ts"
@@ -39,7 +39,7 @@ const idsOf = (given: string | ReadonlyArray<string> | undefined) => {
     : Effect.succeed(ids)
 }
 
-const manyDoc: RouteDoc = {
+const manyDoc = {
   summary:
     "Many posts at once, for edge caches. Without a token, shared caches may store the answer, and revalidate it with its `ETag`",
   input: decodeIds,
@@ -60,7 +60,7 @@ const many = (deps: Needs) =>
     manyDoc
   )
 
-const viewsDoc: RouteDoc = {
+const viewsDoc = {
   summary: "The number of views of a post",
   answer: [
     Output.object({ id: Output.Id, views: Output.about(Output.Count, "Approximate, and some seconds old") }),

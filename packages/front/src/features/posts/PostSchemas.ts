@@ -3,16 +3,14 @@ import { policies } from "@rookery/domain/posts/Policies"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { failures } from "@rookery/domain/posts/ScheduleFailures"
 import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
-import type { QuoteState } from "@rookery/domain/quotes/Quotes"
+import { quoteStates } from "@rookery/domain/quotes/Quotes"
 import {
   about,
   Anything,
   Count,
   each,
-  type Entity,
   entity,
   ErrorBody,
-  type Fields,
   Flag,
   Html,
   Id,
@@ -23,8 +21,10 @@ import {
   oneOf,
   optional,
   orNull,
+  type Shape,
   Text,
   Time,
+  type TypeOf,
   Url
 } from "../../http/Output.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
@@ -37,7 +37,7 @@ import * as ReplySchemas from "../replies/ReplySchemas.ts"
 const contentType = () => about(optional(Text), "`text/markdown` if the text is formatted. Plain posts have none")
 
 /** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
-const parts = (): Fields => ({
+const parts = () => ({
   activity_type: about(optional(Text), "What the post stands for in its app, such as `run`"),
   content_type: contentType(),
   custom: about(optional(map(Anything)), "The app's custom fields, as it sent them"),
@@ -59,21 +59,12 @@ export const Poll = entity("Poll", "The poll of a post. It has the post's id", (
   emojis: list(CommunitySchemas.CustomEmoji)
 }))
 
-const quoteStates = Object.keys(
-  {
-    accepted: 0,
-    pending: 0,
-    revoked: 0,
-    deleted: 0,
-    unauthorized: 0,
-    blocked_account: 0,
-    muted_account: 0
-  } satisfies Record<QuoteState, 0>
-)
+/** It ends the recursion for the compiler. Only rendered bytes hold a status inside another. */
+const innerStatus = (): Shape<object> => Status
 
-const Quote: Entity = entity("Quote", "What a post quotes", () => ({
+const Quote = entity("Quote", "What a post quotes", () => ({
   state: oneOf(quoteStates),
-  quoted_status: about(optional(orNull(Status)), "Null if the caller may not see it"),
+  quoted_status: about(optional(orNull(innerStatus())), "Null if the caller may not see it"),
   quoted_status_id: about(optional(orNull(Id)), "In place of `quoted_status`, inside a quoted post")
 }))
 
@@ -87,7 +78,7 @@ const content = () => ({
   ...parts()
 })
 
-export const Status: Entity = entity("Status", "A post or a repost, as the caller sees it", () => ({
+export const Status = entity("Status", "A post or a repost, as the caller sees it", () => ({
   id: Id,
   account: AccountSchemas.Account,
   ...content(),
@@ -104,7 +95,7 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
     optional(Text),
     "The `external_id` of its author, wherever accounts have that"
   ),
-  reblog: about(orNull(Status), "The reposted post"),
+  reblog: about(orNull(innerStatus()), "The reposted post"),
   mentions: list(object({ id: Id, username: Text, acct: Text, url: Url, ...AccountSchemas.appIds() })),
   tags: list(object({ name: Text, url: Url })),
   poll: orNull(Poll),
@@ -125,8 +116,10 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
   application: about(orNull(object({ name: Text, website: orNull(Text) })), "Only its author sees it")
 }))
 
+export type Status = TypeOf<typeof Status>
+
 /** The text of a post for writing it again. */
-export const source = (): Fields => ({
+export const source = () => ({
   text: about(Text, "As it was typed. In a group it begins with the group's `@name`, so that it leads there again"),
   content_type: contentType(),
   original_text: optional(about(Text, "As it was typed, if the group's `@name` was added to `text`"))
@@ -138,7 +131,7 @@ export const DeletedStatus = entity("DeletedStatus", "A post that was just delet
 }))
 
 /** The fields of a version that depend on no viewer. */
-export const version = (): Fields => ({
+export const version = () => ({
   ...content(),
   poll: orNull(object({ options: list(object({ title: Text })) }))
 })

@@ -10,11 +10,12 @@ import type { Addresses } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
-import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import { visiting } from "../../read/Relationships.ts"
+import { jsonOf } from "../../read/RenderedAccounts.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as PeoplePages from "../accounts/PeoplePages.ts"
 import * as Emoji from "../community/Emoji.ts"
@@ -50,6 +51,14 @@ const decodeThread = Input.decoder(Schema.Struct({
 
 const badCursor = invalid("Validation failed: cursor is not one from a Link header of this route")
 
+const Context = Output.object({
+  ...Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status)),
+  has_hidden_replies: Output.optional(Output.about(Output.Flag, "`with_hidden` would give more replies")),
+  truncated: Output.optional(
+    Output.about(Output.Flag, "Some replies are on no page. Ask for the thread of a reply")
+  )
+})
+
 const context = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
@@ -78,13 +87,13 @@ const context = (deps: Needs) =>
         ),
         { concurrency: 2 }
       )
-      const body = Buffer.concat([
+      const body = JsonText.unchecked<Output.TypeOf<typeof Context>>(Buffer.concat([
         Buffer.from('{"ancestors":'),
         ancestors!,
         Buffer.from(',"descendants":'),
         descendants!,
         Buffer.from(`${page.hasHidden ? ',"has_hidden_replies":true' : ""}${page.isCut ? ',"truncated":true' : ""}}`)
-      ])
+      ]))
       const kept = `page_size=${limit}${input.with_hidden === true ? "&with_hidden=true" : ""}`
       const link = page.next &&
         `<${addressOf(deps, request)}?${kept}&cursor=${ThreadCursors.encode(post.id, page.next)}>; rel="next"`
@@ -92,9 +101,9 @@ const context = (deps: Needs) =>
     }))
 
 /** The `StatusEdit` entity. `isOpen`: everybody may read the post. */
-export const editEntity = (
+export const editEntity = <Author>(
   edit: PostEdit,
-  account: unknown,
+  account: Author,
   names: TextHtml.Names,
   addresses: Addresses,
   isOpen: boolean = false
@@ -116,10 +125,10 @@ const history = (deps: Needs) =>
       const item: Hydrated = yield* targetOf(deps, request)
       const { author, rendered } = item
       // All versions quote the same post.
-      const quote: unknown = rendered.quoteOf === null
+      const quote = rendered.quoteOf === null
         ? null
-        : JSON.parse((yield* deps.reader.presentOne(viewerOf(request), item)).toString("utf8")).quote
-      const account = JSON.parse(JsonBytes.textOf(author.json))
+        : JsonText.parse(yield* deps.reader.presentOne(viewerOf(request), item)).quote
+      const account = JsonText.parse(jsonOf(author))
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
       const addresses = GroupMedia.addressesFor(deps.settings, viewerOf(request), item)
@@ -192,13 +201,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       page_size:
         `Most replies. Default and maximum: ${Replies.pageMax.member}, or ${Replies.pageMax.visitor} without a login`
     },
-    answer: Output.partial(Output.linked(Output.object({
-      ...Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status)),
-      has_hidden_replies: Output.optional(Output.about(Output.Flag, "`with_hidden` would give more replies")),
-      truncated: Output.optional(
-        Output.about(Output.Flag, "Some replies are on no page. Ask for the thread of a reply")
-      )
-    })))
+    answer: Output.partial(Output.linked(Context))
   }),
   documented(history(deps), {
     summary: "The versions of a post, oldest first",

@@ -14,7 +14,6 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
-import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
@@ -130,7 +129,7 @@ export const editPost = (
   id: PostId,
   input: StatusInput.StatusInput,
   identity?: Identity
-): Effect.Effect<Post | Answer, ApiError | StoreError> =>
+) =>
   editOnce(deps, me, id, input, identity).pipe(
     Effect.tapError((error) => isStale(error) ? Effect.sync(() => PostChanges.edited(deps, id)) : Effect.void),
     Effect.retry({ while: isStale, times: Limits.editsMax })

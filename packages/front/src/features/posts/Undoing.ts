@@ -8,7 +8,6 @@ import type { PostStore, ViewerStateRow } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
@@ -86,7 +85,7 @@ export const undoneAnswer = (
   deps: Needs,
   me: Account,
   { id, item }: Target
-): Effect.Effect<Answer, ApiError | StoreError> =>
+) =>
   item !== undefined ? changedAnswer(deps, me, item) : Effect.gen(function*() {
     const [post] = yield* deps.posts.byIds([id])
     return post === undefined

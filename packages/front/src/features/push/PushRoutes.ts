@@ -8,6 +8,7 @@ import { tokenOf } from "../../http/Authorize.ts"
 import { invalid, notFound, unauthorized } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Output from "../../http/Output.ts"
+import { recordOf } from "../../http/Records.ts"
 import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import * as Secrets from "../auth/Secrets.ts"
@@ -35,7 +36,7 @@ const entity = ({ identity }: Request, { alerts, endpoint, id, policy, serverKey
   id: identity?.quirks?.has("numericPushId") ? Number(id) : String(id),
   endpoint,
   standard,
-  alerts: Object.fromEntries(Notification.kinds.map((kind) => [kind, alerts.includes(kind)])),
+  alerts: recordOf(Notification.kinds, (kind) => alerts.includes(kind)),
   policy,
   server_key: ServerKeys.announced(serverKey)
 })
@@ -63,7 +64,7 @@ const sealedTokenOf = ({ tokenSecret }: Needs, request: Request): Effect.Effect<
     return secret !== undefined && isCallers ? SealedTokens.seal(secret, hashOf(request), token) : null
   })
 
-const subscribe = (needs: Needs): Route => {
+const subscribe = (needs: Needs) => {
   const isAllowed = AddressRule.allowing(needs.settings.outgoing?.allowedNetworks ?? [])
   return personal("POST", path, "push", (request, me) =>
     Effect.gen(function*() {
@@ -87,7 +88,7 @@ const subscribe = (needs: Needs): Route => {
 }
 
 /** A wrong key gets the same answer as a subscription that has ended. */
-const unsubscribeByKey = ({ push, settings }: Needs): Route =>
+const unsubscribeByKey = ({ push, settings }: Needs) =>
   route("DELETE", UnsubscribeUrl.path, open, (request) =>
     Effect.gen(function*() {
       const found = yield* push.byId(yield* idIn(request))

@@ -92,8 +92,15 @@ const isBlocked = (deps: Needs, viewer: Account | undefined, owner: AccountId) =
       ([row]) => row !== undefined && (row.blocking || row.blockedBy)
     )
 
+type Accounts = Effect.Success<ReturnType<typeof pageOf>>["accounts"]
+
 /** Makes a route for a list of the caller. */
-const ownList = (deps: Needs, list: RelationList, scope: string) =>
+const ownList = <A>(
+  deps: Needs,
+  list: RelationList,
+  scope: string,
+  show: (accounts: Accounts, me: Account) => Effect.Effect<A, StoreError>
+) =>
   personal("GET", `/api/v1/${list}`, scope, (request, me) =>
     Effect.gen(function*() {
       const { accounts, link } = yield* pageOf(
@@ -102,11 +109,11 @@ const ownList = (deps: Needs, list: RelationList, scope: string) =>
         me.id,
         (account, query) => deps.relations.list(list, account, query)
       )
-      return { ...Answer.json(list === "mutes" ? yield* withExpiry(deps, me, accounts) : accounts), link }
+      return { ...Answer.json(yield* show(accounts, me)), link }
     }))
 
 /** Adds the time when each mute expires. */
-const withExpiry = <A extends { readonly id: string }>(deps: Needs, me: Account, accounts: ReadonlyArray<A>) =>
+const withExpiry = (deps: Needs, me: Account, accounts: Accounts) =>
   Effect.map(deps.relations.between(me.id, accounts.map((account) => AccountId.make(BigInt(account.id)))), (rows) => {
     const until = new Map(rows.map((row) => [String(row.id), row.mutingUntil]))
     return accounts.map((account) => {
@@ -139,22 +146,22 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: decodePage,
     answer: Output.paged(AccountSchemas.Account)
   }),
-  documented(ownList(deps, "blocks", "read:blocks"), {
+  documented(ownList(deps, "blocks", "read:blocks", Effect.succeed), {
     summary: "Whom I block",
     input: decodePage,
     answer: Output.paged(AccountSchemas.Account)
   }),
-  documented(ownList(deps, "mutes", "read:mutes"), {
+  documented(ownList(deps, "mutes", "read:mutes", (accounts, me) => withExpiry(deps, me, accounts)), {
     summary: "Whom I mute",
     input: decodePage,
     answer: Output.paged(RelationSchemas.MutedAccount)
   }),
-  documented(ownList(deps, "follow_requests", "read:follows"), {
+  documented(ownList(deps, "follow_requests", "read:follows", Effect.succeed), {
     summary: "Who asks to follow me",
     input: decodePage,
     answer: Output.paged(AccountSchemas.Account)
   }),
-  documented(ownList(deps, "endorsements", "read:accounts"), {
+  documented(ownList(deps, "endorsements", "read:accounts", Effect.succeed), {
     summary: "Whom I feature on my profile",
     input: decodePage,
     answer: Output.paged(AccountSchemas.Account)

@@ -23,7 +23,7 @@ import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "../graph/FollowGraph.ts"
 import * as GroupAccess from "../groups/GroupAccess.ts"
-import { anyAccount } from "../RouteSteps.ts"
+import { anyAccount, found } from "../RouteSteps.ts"
 import * as RelationChanges from "./RelationChanges.ts"
 import * as RelationSchemas from "./RelationSchemas.ts"
 
@@ -92,7 +92,10 @@ export const relationAnswer = (
 ) =>
   Effect.flatMap(Propagation.use((others) => others.relation(me.id, other)), () => {
     RelationChanges.between(deps, me, other)
-    return Effect.map(deps.relations.between(me.id, [other]), (rows) => Answer.json(inOrder([other], rows)[0]))
+    return Effect.flatMap(
+      deps.relations.between(me.id, [other]),
+      (rows) => Effect.map(found(inOrder([other], rows)[0]), Answer.json)
+    )
   })
 
 const requestedIds = (request: Request) =>

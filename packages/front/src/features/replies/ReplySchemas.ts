@@ -1,8 +1,8 @@
 /** Describes the keys that ReplyStates.ts adds to a status. */
 import { refusals } from "@rookery/domain/replies/Refusals"
-import { about, type Fields, Flag, Id, list, oneOf, optional } from "../../http/Output.ts"
+import { about, Flag, Id, list, oneOf, optional } from "../../http/Output.ts"
 
-export const ofStatus = (): Fields => ({
+export const ofStatus = () => ({
   reply_refusal: about(
     optional(oneOf(refusals)),
     "Why the thread takes no reply from the caller. A reply has this and the next two keys only alone and in its thread"

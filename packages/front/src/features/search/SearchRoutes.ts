@@ -12,10 +12,12 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, extra, optional, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
+import type * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
@@ -67,7 +69,7 @@ const SearchResults = Output.entity("SearchResults", "What a search has found", 
 type SearchInput = Effect.Success<ReturnType<typeof decode>>
 
 interface Found {
-  readonly accounts: ReadonlyArray<unknown>
+  readonly accounts: ReadonlyArray<ReturnType<typeof AccountJson.entity>>
   readonly hashtags: ReadonlyArray<Tag>
   readonly statuses: ReadonlyArray<Hydrated>
   readonly forms?: ReadonlyArray<string> | undefined
@@ -194,14 +196,14 @@ const answer = (
   viewer: Account | undefined,
   { accounts, forms, hashtags, isPartial, link, statuses }: Found
 ) =>
-  Effect.map(deps.reader.present(viewer, statuses), (bytes) =>
-    Answer.partial({
-      status: 200,
-      body: `${JSON.stringify({ accounts, hashtags, word_forms: forms }).slice(0, -1)},"statuses":${
-        bytes.toString("utf8")
-      }}`,
-      link
-    }, isPartial))
+  Effect.map(
+    deps.reader.present(viewer, statuses),
+    (bytes) =>
+      Answer.partial(
+        Answer.bytes(JsonText.object({ accounts, hashtags, word_forms: forms }, { statuses: bytes }), link),
+        isPartial
+      )
+  )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const offsetCursors = OffsetCursors.make(() => performance.now())

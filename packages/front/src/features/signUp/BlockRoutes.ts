@@ -11,6 +11,7 @@ import { isAmong } from "../../http/ClientAddress.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
+import type { Exactly } from "../../http/Mismatches.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Request, type Route } from "../../http/Route.ts"
 import { actOf, decodeReason, staffRoute } from "../moderation/AdminAccess.ts"
@@ -37,7 +38,7 @@ interface Kind<Block> {
   readonly required: ReadonlyArray<string>
   readonly answer: Output.Shape
   readonly blocks: BlockList<Block>
-  readonly entityOf: (block: Block) => object
+  readonly entityOf: (block: Block) => unknown
   readonly create: Handle<Block>
   readonly update?: Handle<Block>
   /** Returns the blocks that would match the request. */
@@ -45,11 +46,17 @@ interface Kind<Block> {
   readonly afterChange?: Effect.Effect<void, StoreError>
 }
 
+/** `routesOf` knows neither type, so the compiler compares them here. */
+const shownAs = <Block, Described, A = never>(
+  answer: Output.Shape<Described> & NoInfer<Exactly<A, Described>>,
+  entityOf: (block: Block) => A
+) => ({ answer, entityOf })
+
 const routesOf = <Block extends { readonly id: bigint }>(deps: Needs, kind: Kind<Block>): ReadonlyArray<Route> => {
   const { afterChange = Effect.void, answer, blocks, create, entityOf, name, required, subject, test, update } = kind
   const input = [kind.input, decodeReason]
   const path = `/api/v1/admin/${name}`
-  const json = <A>(method: Route["method"], at: string, scope: string, handle: Handle<A>, render: (a: A) => object) =>
+  const json = <A, B>(method: Route["method"], at: string, scope: string, handle: Handle<A>, render: (a: A) => B) =>
     staffRoute(deps, "admin", method, path + at, `admin:${scope}:${name}`, (request, me) =>
       Effect.gen(function*() {
         const result = yield* handle(request, yield* actOf(request, me))
@@ -118,15 +125,14 @@ const domains = ({ store: { emailBlocks } }: Joining, blocks: BlockList<DomainBl
   subject: "a mail domain",
   input: decodeDomain,
   required: ["domain"],
-  answer: SignUpSchemas.EmailDomainBlock,
   blocks,
-  entityOf: ({ allowsWithApproval, createdAt, domain, history, id }) => ({
+  ...shownAs(SignUpSchemas.EmailDomainBlock, ({ allowsWithApproval, createdAt, domain, history, id }: DomainBlock) => ({
     id: String(id),
     domain,
     created_at: createdAt.toISOString(),
     allow_with_approval: allowsWithApproval,
     history: history.map(({ day, networks, uses }) => ({ day: `${day}`, accounts: `${networks}`, uses: `${uses}` }))
-  }),
+  })),
   create: (request, audit) =>
     Effect.gen(function*() {
       const input = yield* decodeDomain(request.fields)
@@ -157,9 +163,11 @@ const addresses = ({ store: { emailBlocks } }: Joining): Kind<CanonicalBlock> =>
   subject: "an e-mail address",
   input: decodeAddress,
   required: [],
-  answer: SignUpSchemas.CanonicalEmailBlock,
   blocks: emailBlocks.canonical,
-  entityOf: ({ hash, id }) => ({ id: String(id), canonical_email_hash: hash }),
+  ...shownAs(SignUpSchemas.CanonicalEmailBlock, ({ hash, id }: CanonicalBlock) => ({
+    id: String(id),
+    canonical_email_hash: hash
+  })),
   create: (request, audit) =>
     Effect.gen(function*() {
       const made = yield* emailBlocks.addCanonical(yield* hashIn(request), audit)
@@ -214,16 +222,15 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
     subject: "a network",
     input: decodeNetwork,
     required: ["ip", "severity"],
-    answer: SignUpSchemas.IpBlock,
     blocks: ipBlocks,
-    entityOf: ({ comment, createdAt, expiresAt, id, ip, severity }) => ({
+    ...shownAs(SignUpSchemas.IpBlock, ({ comment, createdAt, expiresAt, id, ip, severity }: IpBlock) => ({
       id: String(id),
       ip,
       severity,
       comment,
       created_at: createdAt.toISOString(),
       expires_at: expiresAt?.toISOString() ?? null
-    }),
+    })),
     create: save,
     update: (request, audit) =>
       Effect.gen(function*() {

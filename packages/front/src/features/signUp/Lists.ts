@@ -14,12 +14,12 @@ export const decodePaging = Input.decoder(Schema.Struct(Input.Paging))
 
 const [pageDefault, pageMax] = [100, 200]
 
-export const pageAnswer = <Row extends { readonly id: bigint }>(
+export const pageAnswer = <Row extends { readonly id: bigint }, Entity>(
   deps: Pick<Deps, "settings">,
   request: Request,
   read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<Row>, StoreError>,
-  entityOf: (row: Row) => object
-): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+  entityOf: (row: Row) => Entity
+) =>
   Effect.gen(function*() {
     const rows = yield* read(Input.cursorQuery(yield* decodePaging(request.fields), pageDefault, pageMax))
     return { ...Answer.json(rows.map(entityOf)), link: linkOf(deps, request, rows) }

@@ -34,7 +34,7 @@ export const Invitation = entity("Invitation", "A link with which people can sig
   created_at: Time,
   expires_at: orNull(Time),
   account_id: about(Id, "Of its maker"),
-  username: Text
+  username: about(orNull(Text), "Null until the maker's account has arrived from another datacenter")
 }))
 
 export const PersonalInvitation = entity("PersonalInvitation", "An invitation for one person", () => ({

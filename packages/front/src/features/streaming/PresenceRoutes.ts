@@ -1,5 +1,4 @@
 /** Shows which followed accounts are online. This is Rookery's own addition to the API. */
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { ApiError, invalid } from "../../http/Errors.ts"
@@ -17,7 +16,7 @@ interface Needs extends Presence.Needs {
 
 const decodeSetting = Input.decoder(Schema.Struct({ visible: Schema.optionalKey(Input.Flag) }))
 
-const state = (deps: Needs, me: Account): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+const state = (deps: Needs, me: Account) =>
   Effect.gen(function*() {
     const online = yield* (deps.online ?? Presence.here(deps))(me.id)
     return Answer.json({

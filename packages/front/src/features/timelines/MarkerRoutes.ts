@@ -4,6 +4,7 @@ import type { Marker, NotificationPolicyStore } from "@rookery/store/notificatio
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
+import { recordOf } from "../../http/Records.ts"
 import { documented, personal, type Route } from "../../http/Route.ts"
 import * as TimelineSchemas from "./TimelineSchemas.ts"
 
@@ -23,11 +24,14 @@ const Position = Schema.optionalKey(Schema.NullOr(Schema.Struct({ last_read_id: 
 const decodePositions = Input.decoder(Schema.Struct({ home: Position, notifications: Position }))
 
 const entities = (markers: ReadonlyArray<Marker>) =>
-  Object.fromEntries(markers.map((marker) => [marker.timeline, {
-    last_read_id: String(marker.lastReadId),
-    version: marker.version,
-    updated_at: new Date(marker.updatedAt).toISOString()
-  }]))
+  recordOf(markerTimelines, (name) => {
+    const marker = markers.find(({ timeline }) => timeline === name)
+    return marker && {
+      last_read_id: String(marker.lastReadId),
+      version: marker.version,
+      updated_at: new Date(marker.updatedAt).toISOString()
+    }
+  })
 
 const read = (deps: Needs) =>
   personal("GET", "/api/v1/markers", "read:statuses", (request, me) =>

@@ -180,7 +180,7 @@ const one = (deps: Needs) => route("GET", "/api/v1/tags/:name", optional("read")
   Effect.gen(function*() {
     const name = yield* tagNamed(request.params[0]!)
     const [tag] = yield* tagList(deps, [name], viewerOf(request))
-    return Answer.partial(Answer.json(tag), yield* deps.remotePosts.discovery.isPartial)
+    return Answer.partial(Answer.json(tag!), yield* deps.remotePosts.discovery.isPartial)
   }))
 
 const fields = { local: "Only posts of this site", remote: "Only posts of other sites" }

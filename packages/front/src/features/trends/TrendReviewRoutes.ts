@@ -6,6 +6,8 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as JsonText from "../../http/JsonText.ts"
+import type { Exactly } from "../../http/Mismatches.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -23,31 +25,32 @@ interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
 }
 
 /** An entity of the client API, and what the log says about it. */
-interface Shown<Key> {
+interface Shown<Key, A> {
   readonly key: Key
-  readonly entity: object
+  readonly entity: A
   readonly about: Parameters<Store["decide"]>[4]
 }
 
 /** One kind of trend. */
-export interface Reviewed<Key> {
+interface Reviewed<Key, A, F> {
   readonly kind: TrendKind
   /** Below `/api/v1/admin/trends/`. */
   readonly path: string
   /** What `show` returns. */
-  readonly fields: () => Output.Fields
+  readonly fields: () => F
   readonly candidates: Effect.Effect<ReadonlyArray<Candidate<Key>>, StoreError>
   readonly keyOf: (id: string) => Effect.Effect<Key, ApiError>
   /** Keeps the order, and leaves out what does not exist or is hidden. */
-  readonly show: (keys: ReadonlyArray<Key>) => Effect.Effect<ReadonlyArray<Shown<Key>>, ApiError | StoreError>
+  readonly show: (keys: ReadonlyArray<Key>) => Effect.Effect<ReadonlyArray<Shown<Key, A>>, ApiError | StoreError>
 }
 
 const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
 
-export const reviewRoutes = <Key extends bigint | string>(
+export const reviewRoutes = <Key extends bigint | string, F extends Output.Fields, A extends object = never>(
   deps: Pick<Needs, "accounts" | "reviews" | "settings">,
-  { candidates, fields, keyOf, kind, path, show }: Reviewed<Key>
+  reviewed: Reviewed<Key, A, F> & NoInfer<Exactly<A, Output.ObjectOf<F>>>
 ): ReadonlyArray<Route> => {
+  const { candidates, fields, keyOf, kind, path, show }: Reviewed<Key, object, Output.Fields> = reviewed
   const root = `/api/v1/admin/trends/${path}`
   const withDecision = (entity: object, approved: boolean | null) => ({
     ...entity,
@@ -96,14 +99,14 @@ export const reviewRoutes = <Key extends bigint | string>(
   ]
 }
 
-const tags = ({ reviews, searchAndTrends }: Needs): Reviewed<string> => ({
+const tags = (deps: Needs) => reviewRoutes(deps, {
   kind: "tag",
   path: "tags",
   fields: () => ({ ...HashtagSchemas.Tag.fields(), usable: Output.Flag, listable: Output.Flag }),
-  candidates: reviews.tags,
+  candidates: deps.reviews.tags,
   keyOf: tagNamed,
   show: (names) =>
-    Effect.map(searchAndTrends.tagEntities(names), (all) =>
+    Effect.map(deps.searchAndTrends.tagEntities(names), (all) =>
       all.map((tag) => ({
         key: tag.name,
         entity: { ...tag, usable: true, listable: true },
@@ -112,15 +115,15 @@ const tags = ({ reviews, searchAndTrends }: Needs): Reviewed<string> => ({
 })
 
 /** Reads as a visitor does, so that a moderator's own blocks and mutes hide nothing. */
-const posts = ({ reader, reviews }: Needs): Reviewed<bigint> => ({
+const posts = (deps: Needs) => reviewRoutes(deps, {
   kind: "status",
   path: "statuses",
   fields: PostSchemas.Status.fields,
-  candidates: reviews.posts,
+  candidates: deps.reviews.posts,
   keyOf: Input.postId,
-  show: Effect.fnUntraced(function*(ids) {
-    const items = yield* reader.visible(undefined, ids, "offered")
-    const entities: ReadonlyArray<object> = JSON.parse((yield* reader.present(undefined, items)).toString("utf8"))
+  show: Effect.fnUntraced(function*(ids: ReadonlyArray<bigint>) {
+    const items = yield* deps.reader.visible(undefined, ids, "offered")
+    const entities = JsonText.parse(yield* deps.reader.present(undefined, items))
     return items.map(({ author, rendered }, i) => ({
       key: rendered.id,
       entity: entities[i]!,
@@ -129,7 +132,4 @@ const posts = ({ reader, reviews }: Needs): Reviewed<bigint> => ({
   })
 })
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  ...reviewRoutes(deps, tags(deps)),
-  ...reviewRoutes(deps, posts(deps))
-]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [...tags(deps), ...posts(deps)]

@@ -20,7 +20,7 @@ interface Needs extends Pick<Deps, "blocksAndMutes" | "reader" | "remotePosts" |
 const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
 
 /** Call it last, since a partial answer must not be cached. */
-const marked = ({ remotePosts }: Needs, answer: Answer.Answer) =>
+const marked = <A extends Answer.Answer>({ remotePosts }: Needs, answer: A) =>
   Effect.map(remotePosts.discovery.areTrendsPartial, (isPartial) => Answer.partial(answer, isPartial))
 
 /** Trending hashtags. `/api/v1/trends` is the older name of this route. */

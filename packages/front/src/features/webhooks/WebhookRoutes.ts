@@ -67,9 +67,9 @@ const deliveryEntity = (delivery: Delivery) => ({
   reason: delivery.reason
 })
 
-const answer = (deps: Needs, hook: Hook | undefined, secret?: string) =>
+const answer = <More extends object>(deps: Needs, hook: Hook | undefined, more: More) =>
   Effect.gen(function*() {
-    return Answer.json({ ...yield* entity(deps, yield* found(hook)), secret })
+    return Answer.json({ ...yield* entity(deps, yield* found(hook)), ...more })
   })
 
 const hookIn = (deps: Needs, request: Request) =>
@@ -123,7 +123,7 @@ const hookRoutes = (deps: Needs): ReadonlyArray<Route> => [
       if (url === undefined || events === undefined) return yield* refuse("url and events are required")
       const [wanted, secret] = [{ description, events, isEnabled, isPrivate, url }, Signature.newSecret()]
       const hook = yield* deps.webhooks.create(wanted, secret, yield* actOf(request, me))
-      return yield* hook === undefined ? refuse(WebhookInput.tooMany) : answer(deps, hook, secret)
+      return yield* hook === undefined ? refuse(WebhookInput.tooMany) : answer(deps, hook, { secret })
     })),
 
   owners(
@@ -132,7 +132,7 @@ const hookRoutes = (deps: Needs): ReadonlyArray<Route> => [
     "webhooks/:id",
     "admin:read",
     { summary: "One webhook", answer: Webhook },
-    (request) => Effect.flatMap(hookIn(deps, request), (hook) => answer(deps, hook))
+    (request) => Effect.flatMap(hookIn(deps, request), (hook) => answer(deps, hook, {}))
   ),
 
   owners(deps, "PATCH", "webhooks/:id", "admin:write", {
@@ -144,7 +144,7 @@ const hookRoutes = (deps: Needs): ReadonlyArray<Route> => [
     Effect.gen(function*() {
       const before = yield* hookIn(deps, request)
       const choices = yield* choicesOf(deps, request, before)
-      return yield* answer(deps, yield* deps.webhooks.change(before.id, choices, yield* actOf(request, me)))
+      return yield* answer(deps, yield* deps.webhooks.change(before.id, choices, yield* actOf(request, me)), {})
     })),
 
   owners(deps, "DELETE", "webhooks/:id", "admin:write", {
@@ -165,7 +165,7 @@ const hookRoutes = (deps: Needs): ReadonlyArray<Route> => [
     Effect.gen(function*() {
       const secret = Signature.newSecret()
       const hook = yield* deps.webhooks.rotate(yield* idIn(request), secret, yield* actOf(request, me))
-      return yield* answer(deps, hook, secret)
+      return yield* answer(deps, hook, { secret })
     }))
 ]
 

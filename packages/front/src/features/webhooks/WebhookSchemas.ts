@@ -1,6 +1,5 @@
 /** Describes webhooks and their deliveries. */
 import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
-import { Schema } from "effect"
 import {
   about,
   Count,
@@ -9,6 +8,7 @@ import {
   Flag,
   Id,
   list,
+  named,
   object,
   oneOf,
   optional,
@@ -58,11 +58,11 @@ export const WebhookDelivery = entity("WebhookDelivery", "One event for one webh
   reason: about(orNull(Text), "Why the last attempt has no status")
 }))
 
-const eventOf = (types: ReadonlyArray<Webhooks.EventOrPing>, data: Shape): Shape =>
+const eventOf = <const Type extends Webhooks.EventOrPing, A>(types: ReadonlyArray<Type>, data: Shape<A>) =>
   object({ type: oneOf(types), timestamp: Time, data })
 
 /** The body of a delivery. Payloads.ts renders it. */
-export const WebhookEvent: Shape = Schema.suspend(() =>
+export const WebhookEvent = named("WebhookEvent", "What a webhook receives. `type` says what `data` is", () =>
   either(
     eventOf(["ping"], object({ webhook_id: Id })),
     eventOf(
@@ -91,5 +91,4 @@ export const WebhookEvent: Shape = Schema.suspend(() =>
     eventOf(["group.joined", "group.left"], object({ account: Account, group: Group })),
     eventOf(["report.created", "report.updated"], AdminReport),
     eventOf(["notification.created"], object({ account: Account, notification: Notification }))
-  )
-).annotate({ identifier: "WebhookEvent", description: "What a webhook receives. `type` says what `data` is" })
+  ))

@@ -4,8 +4,10 @@ import type { App } from "@rookery/store/apps/AppStore"
 import type { AppAudit } from "@rookery/store/moderation/ModerationStore"
 import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
+import type { Answer } from "../../../http/Answer.ts"
 import { invalid } from "../../../http/Errors.ts"
-import { core, documented, type Request, type Route, route, type RouteDoc, token } from "../../../http/Route.ts"
+import type { Answers } from "../../../http/Output.ts"
+import { core, type DocOf, documented, type Request, type Route, route, token } from "../../../http/Route.ts"
 import { reasonIn } from "../../moderation/AdminAccess.ts"
 import { byServerKey } from "../AppAccess.ts"
 
@@ -14,11 +16,11 @@ export interface Needs {
 }
 
 /** It is `core`, like the routes of the staff. */
-export const moderating = (
+export const moderating = <A extends Answer = never, D extends Answers = never>(
   method: Route["method"],
   path: string,
-  doc: RouteDoc,
-  handle: Parameters<typeof byServerKey>[0]
+  doc: DocOf<A, D>,
+  handle: Parameters<typeof byServerKey<A>>[0]
 ): Route => documented(core(route(method, path, token(Apps.moderateScope), byServerKey(handle))), doc)
 
 const notUpgraded = invalid("An app can moderate once every process and datacenter runs Rookery 0.11 or later")

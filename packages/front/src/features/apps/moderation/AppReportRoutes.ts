@@ -66,7 +66,7 @@ const reportIn = (deps: Needs, request: Request, app: App) =>
   idIn(request).pipe(Effect.flatMap((id) => deps.moderation.reportOfApp(app.id, id)), Effect.flatMap(found))
 
 const answer = (deps: Needs, app: App, report: Report) =>
-  Effect.map(entitiesOf(deps, app, [report]), ([one]) => Answer.json(one))
+  Effect.map(entitiesOf(deps, app, [report]), ([one]) => Answer.json(one!))
 
 const decodeFilter = Input.decoder(Schema.Struct({ resolved: Input.maybe(Input.Flag), ...Input.Paging }))
 

@@ -8,6 +8,7 @@ import { Effect, Predicate, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import { invalid } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as JsonText from "../../../http/JsonText.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route, route, token } from "../../../http/Route.ts"
 import * as CustomInput from "../../activities/CustomInput.ts"
@@ -56,7 +57,11 @@ const badId = invalid("Validation failed: id: expected a post's id, or ext:AUTHO
 const tooManyIds = invalid(`Validation failed: expected at most ${postsMax} ids`)
 const tooManyPosts = invalid(`Validation failed: more than ${foundMax} posts have had these ids; name their authors`)
 
-const read = (appPosts: AppPosts): Route =>
+/** The bodies are answers of other routes, and may come from another datacenter. */
+const statusIn = (body: string) => JsonText.parse(JsonText.unchecked<PostSchemas.Status>(body))
+const errorIn = (body: string) => JsonText.parse(JsonText.unchecked<Output.TypeOf<typeof Output.ErrorBody>>(body)).error
+
+const read = (appPosts: AppPosts) =>
   route(
     "GET",
     statusesPath,
@@ -75,7 +80,7 @@ const read = (appPosts: AppPosts): Route =>
       const posts = [...new Map(inOrder.map((post) => [post.id, post])).values()]
       const outcomes = yield* Effect.forEach(posts, (post) => appPosts.act(app, post, "read"), { concurrency })
       const shown = outcomes.flatMap(({ body, status }, i) =>
-        status === 200 ? [{ author: posts[i]!.author, status: JSON.parse(body) }] : []
+        status === 200 ? [{ author: posts[i]!.author, status: statusIn(body) }] : []
       )
       return Answer.partial(Answer.json(shown), outcomes.some(({ status }) => status >= 500))
     }))
@@ -89,7 +94,7 @@ const resultOf = (change: Change, { body, status: code }: Outcome) => ({
   author: change.author,
   external_id: change.external_id,
   code,
-  ...code === 200 ? { status: JSON.parse(body) } : { error: JSON.parse(body).error }
+  ...code === 200 ? { status: statusIn(body) } : { error: errorIn(body) }
 })
 
 const changeAll = Effect.fnUntraced(

@@ -58,7 +58,7 @@ const renew = (deps: Needs) =>
       const id = String((yield* decodeAccount(request.fields)).account_id)
       const token = RenewalCookies.tokenIn(deps, request.headers, id)
       const owner = token === undefined ? undefined : yield* ownerOf(deps, token)
-      if (owner === undefined || String(owner) !== id) {
+      if (token === undefined || owner === undefined || String(owner) !== id) {
         const headers = RenewalCookies.clear(deps, id)
         return yield* Effect.fail(new ApiError({ status: 401, error: "This login has ended", headers }))
       }

@@ -68,7 +68,7 @@ const search = (deps: Needs): Route =>
       const posts = new Map(excerpts.map(({ author, id, text }) => [author, { id: String(id), text }]))
       const standings = yield* deps.staff.search.standings(ids)
       const entities = standings.filter(({ id }) => accounts.has(id)).map((standing) => ({
-        ...accounts.get(standing.id),
+        ...accounts.get(standing.id)!,
         // Nobody learns of reports about themselves.
         open_reports: standing.id === me.id ? 0 : standing.openReports,
         established: standing.isEstablished,

@@ -2,7 +2,6 @@
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { type AccountRow, usualSettings } from "@rookery/store/accounts/AccountStore"
 import type { Report } from "@rookery/store/moderation/reports/ReportStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import * as AdminAccountJson from "../sanctions/AdminAccountJson.ts"
@@ -65,7 +64,7 @@ const standIn = (account: Profile): AdminAccountJson.AdminAccount => ({
 export const entities = (
   deps: Needs,
   reports: ReadonlyArray<Report>
-): Effect.Effect<ReadonlyArray<object>, StoreError> =>
+) =>
   Effect.gen(function*() {
     const accounts = yield* AdminAccountJson.byIds(deps, ReportJson.peopleOf(reports))
     const find = (id: AccountId | null) => {

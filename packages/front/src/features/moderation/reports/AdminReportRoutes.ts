@@ -1,7 +1,6 @@
 /** Admin routes for reports and for the log of admin actions. They are Rookery's own addition to the API. */
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { LogEntry, ModerationStore, Report } from "@rookery/store/moderation/ModerationStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
@@ -37,8 +36,8 @@ const list = (deps: Needs) =>
       }
     }))
 
-const shown = (deps: ReportJson.Needs, role: Role) => (report: Report): Effect.Effect<Answer.Answer, StoreError> =>
-  Effect.map(ReportJson.forModerators(deps, role, [report]), ([one]) => Answer.json(one))
+const shown = (deps: ReportJson.Needs, role: Role) => (report: Report) =>
+  Effect.map(ReportJson.forModerators(deps, role, [report]), ([one]) => Answer.json(one!))
 
 const read = (deps: Needs) =>
   moderating(

@@ -12,8 +12,10 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"
+import * as JsonText from "../../../http/JsonText.ts"
 import type { Hydrated } from "../../../read/Hydration.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
+import type * as PostSchemas from "../../posts/PostSchemas.ts"
 import { editEntity } from "../../posts/StatusDetailRoutes.ts"
 import { namesOf } from "../../posts/StatusJson.ts"
 import * as EvidenceLinks from "./EvidenceLinks.ts"
@@ -25,13 +27,7 @@ export interface Needs extends Pick<Deps, "reader" | "remotePosts" | "settings">
 
 export type Profile = ReturnType<typeof AccountJson.whole>
 
-export interface Status {
-  readonly id: string
-  /** As the API shows it. */
-  readonly visibility: string
-  readonly group?: object
-  readonly edited_at: string | null
-  readonly quote?: object | null
+export interface Status extends PostSchemas.Status {
   /** In a copy: the post that it quoted, unless that was revoked. */
   readonly quoted_id?: string | undefined
 }
@@ -114,7 +110,7 @@ export const capture = (
     const statuses = yield* Effect.forEach(posts, (item) =>
       Effect.gen(function*() {
         const status = withoutOthers(
-          JSON.parse((yield* deps.reader.presentOne(undefined, item)).toString("utf8")),
+          JsonText.parse(yield* deps.reader.presentOne(undefined, item)),
           item
         )
         const earlier_versions = yield* earlierVersions(deps, item.rendered.post)

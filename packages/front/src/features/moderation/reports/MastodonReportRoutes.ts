@@ -1,6 +1,5 @@
 /** Reports in Mastodon's admin API. */
 import type { Report } from "@rookery/store/moderation/reports/ReportStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import * as Output from "../../../http/Output.ts"
@@ -15,8 +14,7 @@ import * as ReportSchemas from "./ReportSchemas.ts"
 const root = "/api/v1/admin/reports"
 
 export const routes = (deps: AdminReportJson.Needs): ReadonlyArray<Route> => {
-  const shown = (report: Report): Effect.Effect<Answer.Answer, StoreError> =>
-    Effect.map(AdminReportJson.entities(deps, [report]), ([one]) => Answer.json(one))
+  const shown = (report: Report) => Effect.map(AdminReportJson.entities(deps, [report]), ([one]) => Answer.json(one!))
 
   const write = (method: Route["method"], path: string, summary: string, change: Change) =>
     documented(

@@ -7,10 +7,12 @@ import type { Report, ReportStore } from "@rookery/store/moderation/reports/Repo
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
+import * as JsonText from "../../../http/JsonText.ts"
 import type { Hydrated } from "../../../read/Hydration.ts"
 import { optionsOf } from "../../../Settings.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import * as Rules from "../../community/Rules.ts"
+import type { Status } from "../../posts/PostSchemas.ts"
 import * as Evidence from "./Evidence.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
@@ -27,7 +29,7 @@ export const entity = (report: Report) => ({
   category: report.category,
   comment: report.comment,
   forwarded: false,
-  created_at: timeOf(report.createdAt),
+  created_at: new Date(report.createdAt).toISOString(),
   status_ids: report.posts.map(String),
   rule_ids: report.rules?.length > 0 ? report.rules.map(String) : null,
   collection_ids: null
@@ -54,7 +56,7 @@ export const accountsOf = (
 export const byIds = (
   deps: Needs,
   ids: ReadonlyArray<bigint>
-): Effect.Effect<ReadonlyMap<bigint, object>, StoreError> =>
+) =>
   Effect.gen(function*() {
     const reports = yield* deps.moderation.reportsByIds(ids)
     const accounts = yield* accountsOf(deps, reports.map(({ target }) => target))
@@ -70,22 +72,21 @@ export const byIds = (
 const statusesOf = (deps: Needs, items: ReadonlyArray<Hydrated | undefined>) =>
   Effect.gen(function*() {
     const present = yield* deps.reader.present(undefined, items.filter((item) => item !== undefined))
-    const statuses: ReadonlyArray<Evidence.Status> = JSON.parse(present.toString("utf8"))
-    return new Map(statuses.map((status) => [BigInt(status.id), status]))
+    return new Map(JsonText.parse(present).map((status) => [BigInt(status.id), status]))
   })
 
-const changeOf = (deps: Needs, kept: Evidence.Status, now: Evidence.Status | undefined) => {
+const changeOf = (deps: Needs, kept: Evidence.Status, now: Status | undefined) => {
   if (now !== undefined) return now.edited_at === kept.edited_at ? null : "edited"
   return deps.hydration.isUnavailable(BigInt(kept.id)) ? null : "deleted"
 }
 
-type Statuses = ReadonlyMap<bigint, Evidence.Status>
+type Statuses = ReadonlyMap<bigint, Status>
 
 /** A copy gets its quoted post as a visitor sees it now, also if the quoting post is deleted. */
-const withQuote = ({ quoted_id, ...kept }: Evidence.Status, now: Evidence.Status | undefined, quoted: Statuses) => {
+const withQuote = ({ quoted_id, ...kept }: Evidence.Status, now: Status | undefined, quoted: Statuses) => {
   if (now !== undefined) return { ...kept, quote: now.quote }
   const quoted_status = quoted_id === undefined ? undefined : quoted.get(BigInt(quoted_id))
-  return quoted_status === undefined ? kept : { ...kept, quote: { state: "accepted", quoted_status } }
+  return quoted_status === undefined ? kept : { ...kept, quote: { state: "accepted" as const, quoted_status } }
 }
 
 /** The fields that all admin routes share. Posts are the kept copies, where there are some. */
@@ -105,14 +106,17 @@ export const withContent = Effect.fnUntraced(function*(deps: Needs, reports: Rea
     const shown = copies.get(report.id)
     return {
       ...entity(report),
-      updated_at: timeOf(report.updatedAt),
+      updated_at: new Date(report.updatedAt).toISOString(),
       automatic: report.isAutomatic,
       rules: Rules.named(deps.settings, report.rules).map(Rules.entity),
       statuses: report.posts.flatMap((id) => {
         const kept = shown?.statuses.get(id)
         return kept === undefined
           ? current.get(id) ?? []
-          : { ...withQuote(kept, current.get(id), quoted), since_report: changeOf(deps, kept, current.get(id)) }
+          : {
+            ...withQuote(kept, current.get(id), quoted),
+            since_report: changeOf(deps, kept, current.get(id))
+          } as const
       }),
       evidence: shown === undefined
         ? null
@@ -126,7 +130,7 @@ export const forModerators = (
   deps: Needs,
   role: Roles.Role,
   reports: ReadonlyArray<Report>
-): Effect.Effect<ReadonlyArray<object>, StoreError> =>
+) =>
   Effect.gen(function*() {
     const rows = yield* accountsOf(deps, peopleOf(reports))
     const account = (id: AccountId | null) => rows.has(id) ? AccountJson.whole(rows.get(id)!, deps.settings) : null

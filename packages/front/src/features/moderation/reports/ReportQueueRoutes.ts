@@ -77,7 +77,7 @@ const addNote = (deps: Needs) =>
       if (note === undefined) {
         return yield* refuse(`A report can have at most ${notesMax} notes`, "limit_reached", notesMax)
       }
-      return Answer.json((yield* noteEntities(deps, [note]))[0])
+      return Answer.json((yield* noteEntities(deps, [note]))[0]!)
     }))
 
 const removeNote = (deps: Needs) =>

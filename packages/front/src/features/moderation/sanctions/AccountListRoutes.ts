@@ -7,7 +7,7 @@ import { isIP } from "node:net"
 import * as Answer from "../../../http/Answer.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
-import { documented, type Request, type Route } from "../../../http/Route.ts"
+import { type Answering, documented, type Request, type Route } from "../../../http/Route.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import { linkOf } from "../../RouteSteps.ts"
 import { staffRoute } from "../AdminAccess.ts"
@@ -116,7 +116,7 @@ const one = (deps: Needs, request: Request) =>
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const get = (path: string, read: (deps: Needs, request: Request) => ReturnType<Route["handle"]>) =>
+  const get = <A extends Answer.Answer>(path: string, read: (deps: Needs, request: Request) => Answering<A>) =>
     staffRoute(deps, "moderator", "GET", path, "admin:read:accounts", (request) => read(deps, request))
   const fields = { ip: "An address, or a network such as 192.0.2.0/24" }
   const answer = Output.paged(ModerationSchemas.AdminAccount)

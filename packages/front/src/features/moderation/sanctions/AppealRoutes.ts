@@ -24,7 +24,7 @@ export interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "se
   readonly sanctions: SanctionStore["Service"]
 }
 
-type Entity = typeof SanctionJson.own
+type Entity<A> = (...given: Parameters<typeof SanctionJson.own>) => A
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeText = Input.decoder(Schema.Struct({ text: Input.Text }))
@@ -39,14 +39,25 @@ const sanctionOf = (deps: Needs, id: string) =>
     return yield* found(sanction)
   })
 
-const listOf = (deps: Needs, sanctions: ReadonlyArray<Sanction>, entity: Entity, reader: AccountId) =>
+const listOf = <A extends object>(
+  deps: Needs,
+  sanctions: ReadonlyArray<Sanction>,
+  entity: Entity<A>,
+  reader: AccountId
+) =>
   Effect.flatMap(
     SanctionPosts.load(deps, sanctions, reader),
     (postsOf) =>
       SanctionJson.list(deps, sanctions, (one, ...rest) => ({ ...entity(one, ...rest), posts: postsOf(one) }))
   )
 
-const page = (deps: Needs, request: Request, sanctions: ReadonlyArray<Sanction>, entity: Entity, reader: AccountId) =>
+const page = <A extends object>(
+  deps: Needs,
+  request: Request,
+  sanctions: ReadonlyArray<Sanction>,
+  entity: Entity<A>,
+  reader: AccountId
+) =>
   Effect.map(
     listOf(deps, sanctions, entity, reader),
     (list) => ({ ...Answer.json(list), link: linkOf(deps, request, sanctions) })
@@ -59,7 +70,7 @@ const pageOfAccount = (deps: Needs, request: Request, account: AccountId, reader
     return yield* page(deps, request, yield* deps.sanctions.ofAccount(account, query), entity, reader)
   })
 
-const current = (deps: Needs, id: string, entity: Entity, reader: AccountId) =>
+const current = <A extends object>(deps: Needs, id: string, entity: Entity<A>, reader: AccountId) =>
   Effect.gen(function*() {
     const [one] = yield* listOf(deps, [yield* sanctionOf(deps, id)], entity, reader)
     return Answer.json(yield* found(one))

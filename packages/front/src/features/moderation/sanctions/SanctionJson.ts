@@ -17,10 +17,10 @@ export const warning = (sanction: Sanction, target: AccountRow, addresses: Addre
   status_ids: sanction.posts.map(String),
   target_account: AccountJson.entity(target, addresses),
   appeal: sanction.appeal && { text: sanction.appeal.text, state: sanction.appeal.state },
-  created_at: timeOf(sanction.createdAt)
+  created_at: new Date(sanction.createdAt).toISOString()
 })
 
-export const own: typeof warning = (sanction, target, addresses) => ({
+export const own = (sanction: Sanction, target: AccountRow, addresses: Addresses) => ({
   ...warning(sanction, target, addresses),
   rules: sanction.rules,
   ends_at: timeOf(sanction.endsAt),
@@ -28,7 +28,7 @@ export const own: typeof warning = (sanction, target, addresses) => ({
   active: sanction.isActive
 })
 
-export const forStaff: typeof warning = (sanction, target, addresses) => ({
+export const forStaff = (sanction: Sanction, target: AccountRow, addresses: Addresses) => ({
   ...own(sanction, target, addresses),
   target_account: AccountJson.whole(target, addresses),
   by: sanction.by === null ? null : String(sanction.by),
@@ -36,11 +36,11 @@ export const forStaff: typeof warning = (sanction, target, addresses) => ({
 })
 
 /** Leaves out sanctions whose account is unknown here. */
-export const list = (
+export const list = <A>(
   deps: Pick<Deps, "accounts" | "settings">,
   sanctions: ReadonlyArray<Sanction>,
-  entity: typeof warning
-): Effect.Effect<ReadonlyArray<ReturnType<typeof warning>>, StoreError> =>
+  entity: (...given: Parameters<typeof warning>) => A
+): Effect.Effect<ReadonlyArray<A>, StoreError> =>
   Effect.map(deps.accounts.byIds([...new Set(sanctions.map(({ account }) => account))]), (rows) => {
     const byId = new Map(rows.map((row) => [row.id, row]))
     return sanctions.flatMap((sanction) => {

@@ -9,7 +9,8 @@ import * as HandedBack from "../../groups/HandedBack.ts"
 import * as MediaJson from "../../media/MediaJson.ts"
 import * as PartsJson from "../PartsJson.ts"
 
-const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown }
+/** The result has the type of the JSON that `JSON.stringify` writes for it. */
+const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => number | null }
 
 /** What the client sent, so that it can change the post. Some fields exist only for compatibility. */
 const paramsOf = ({ app, language, media = [], poll, replyTo, sensitive, spoiler, text }: PostDraft) => ({
@@ -47,12 +48,11 @@ export const allParamsOf = ({ draft, group }: ScheduledPost, addresses: Addresse
   ...PartsJson.ofScheduled(draft.parts, addresses)
 })
 
-/** The `ScheduledStatus` entity as JSON. */
-export const json = (post: ScheduledPost, addresses: Addresses): string =>
-  JSON.stringify({
-    id: String(post.id),
-    scheduled_at: new Date(post.scheduledAt).toISOString(),
-    failure: post.failure && { code: post.failure, message: ScheduleFailures.messages[post.failure] },
-    params: allParamsOf(post, addresses),
-    media_attachments: post.media.map((one) => MediaJson.entity(one, addresses))
-  })
+/** The `ScheduledStatus` entity. */
+export const entity = (post: ScheduledPost, addresses: Addresses) => ({
+  id: String(post.id),
+  scheduled_at: new Date(post.scheduledAt).toISOString(),
+  failure: post.failure && { code: post.failure, message: ScheduleFailures.messages[post.failure] },
+  params: allParamsOf(post, addresses),
+  media_attachments: post.media.map((one) => MediaJson.entity(one, addresses))
+})

@@ -59,16 +59,16 @@ const reasons: Readonly<Record<Refusal, ApiError>> = {
   NoMedia: withCode(invalid(unusable), "attachment_gone")
 }
 
+const refused = (why: Refusal | undefined) => Effect.fail(why === undefined ? notFound() : reasons[why])
+
 /** Answers with a scheduled post, or with the error. */
 const answer = (
   { settings }: Needs,
   result: ScheduledPost | Refusal | undefined
-): Effect.Effect<Answer.Answer, ApiError> => {
-  if (result === undefined) return Effect.fail(notFound())
-  return typeof result === "string"
-    ? Effect.fail(reasons[result])
-    : Effect.succeed({ status: 200, body: ScheduledStatusJson.json(result, settings) })
-}
+) =>
+  typeof result === "object"
+    ? Effect.succeed(Answer.json(ScheduledStatusJson.entity(result, settings)))
+    : refused(result)
 
 /** `text` must be valid by `Input.Instant`. */
 const timeOf = ({ settings }: Needs, text: string) => ({
@@ -100,11 +100,7 @@ const list = (deps: Needs) =>
         request.rawQuery,
         LinkHeader.cursorsOf(posts.map(({ id }) => ({ cursor: id })))
       )
-      return {
-        status: 200,
-        body: `[${posts.map((post) => ScheduledStatusJson.json(post, deps.settings)).join(",")}]`,
-        link
-      }
+      return { ...Answer.json(posts.map((post) => ScheduledStatusJson.entity(post, deps.settings))), link }
     }))
 
 const read = (deps: Needs) =>
@@ -142,7 +138,7 @@ const remove = (deps: Needs) =>
     Effect.gen(function*() {
       const keepsMedia = (yield* decodeRemoval(request.fields)).delete_media !== true
       const result = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request), keepsMedia)
-      return result === "Removed" ? Answer.json({}) : yield* answer(deps, result)
+      return result === "Removed" ? Answer.json({}) : yield* refused(result)
     }))
 
 const beingPublished = "The server is trying to publish the post right now"
