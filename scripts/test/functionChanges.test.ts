@@ -17,6 +17,7 @@ BEGIN
   RETURN NEW;
 END $$;
 CREATE TRIGGER double_row BEFORE INSERT ON numbers FOR EACH ROW WHEN (new.n > 0) EXECUTE FUNCTION double_row();
+CREATE FUNCTION hook_added() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN NULL; END $$;
 `
 
 const changesFor = (source) => changesTo(parse("functions.sql", source))
@@ -60,7 +61,7 @@ describe("the migration for a functions.sql", () => {
     ["a body", released.replace("n * 2", "n * 3"), 15],
     ["the name of a parameter", released.replace("(n integer)", "(m integer)").replace("n * 2", "m * 4"), 20],
     ["the condition of a trigger", released.replace("new.n > 0", "new.n > 5"), 5],
-    ["a deleted function with its trigger", released.slice(0, released.indexOf("CREATE FUNCTION double_row")), 5],
+    ["a deleted function with its trigger", released.replace(/CREATE FUNCTION double_row.*double_row\(\);/s, ""), 5],
     [
       "a call of a new function that is defined later",
       `${
@@ -73,11 +74,17 @@ describe("the migration for a functions.sql", () => {
   it.each([
     [released.replace("RETURN NEW", "RETRUN NEW"), /functions.sql:6: .*syntax error/],
     [released.replace("n * 2", "thrice(n)"), /functions.sql:2: .*thrice/],
-    [released + released, /functions.sql:13: .*already exists/],
+    [released.replace("hook_added", "hook_saved"), /servers may have made triggers for hook_added/],
+    [released + released, /functions.sql:14: .*already exists/],
     [released.replace("0::smallint", "1::smallint"), /home_of\(bigint\) must not change/]
   ])(
     "is refused for a mistake (%#)",
     (source, message) => expect(onReleased(changesFor(source))).rejects.toThrow(message)
+  )
+
+  it.each(["CREATE INDEX ON numbers (n);", "CREATE OR REPLACE FUNCTION twice()", "DROP TABLE numbers;"])(
+    "is refused for %s",
+    (statement) => expect(() => changesFor(`${statement}\n${released}`)).toThrow(/functions.sql:1: write only/)
   )
 
   it("is refused for an unknown name of a number", () => {

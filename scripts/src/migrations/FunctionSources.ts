@@ -25,7 +25,11 @@ export const parse = (file: string, source: string): Array<Definition> => {
   return source.split(/^(?=CREATE )/m).flatMap((text) => {
     const location = `${file}:${line}`
     line += text.split("\n").length - 1
-    return text.startsWith("CREATE ") ? [{ location, text: withNumbers(text, location) }] : []
+    if (/^CREATE (?:FUNCTION|TRIGGER|CONSTRAINT TRIGGER) /.test(text)) {
+      return [{ location, text: withNumbers(text, location) }]
+    }
+    if (text.split("\n").every((line) => line.trim() === "" || line.startsWith("--"))) return []
+    throw new Error(`${location}: write only CREATE FUNCTION and CREATE TRIGGER here, and the rest in a migration`)
   })
 }
 

@@ -67,10 +67,15 @@ const installedFrom = Effect.fnUntraced(
   }
 )
 
+/** Such a function has no trigger in an empty database. Postgres refuses to drop it where it has one. */
+const servesRunTimeTriggers = ({ kind, name, signature }: Installed, all: ReadonlyArray<Installed>): boolean =>
+  kind === "FUNCTION" && signature === " trigger" &&
+  !all.some(({ kind, text }) => kind === "TRIGGER" && text.includes(`EXECUTE FUNCTION ${name.slice(0, -1)}`))
+
 const lacks = (all: ReadonlyArray<Installed>, key: "signature" | "text") => (one: Installed): boolean =>
   !all.some((other) => other.name === one.name && other[key] === one[key])
 
-/** The statements can run again, also on a database that has an earlier version of the same changes. */
+/** The statements can run twice, since a developer's database may have an earlier version of the migration. */
 export const changesTo = Effect.fnUntraced(function*(definitions: ReadonlyArray<Definition>) {
   const sql = yield* SqlClient.SqlClient
   const present = yield* installed
@@ -80,6 +85,11 @@ export const changesTo = Effect.fnUntraced(function*(definitions: ReadonlyArray<
   const fixed = [...created, ...dropped].find(({ name }) => writtenAtRunTime.has(name))
   if (fixed !== undefined) {
     return yield* new InvalidDefinition({ message: `${fixed.name} must not change, since gossip_enable replaces it` })
+  }
+  const inUse = dropped.find((one) => servesRunTimeTriggers(one, present))
+  if (inUse !== undefined) {
+    const message = `servers may have made triggers for ${inUse.name}: drop it with CASCADE in a migration of its own`
+    return yield* new InvalidDefinition({ message })
   }
   const drops = new Set(dropped.toReversed().map(({ kind, name }) => `DROP ${kind} IF EXISTS ${name}`))
   return drops.size + created.length === 0 ? [] : [uncheckedBodies, ...drops, ...created.map(({ text }) => text)]

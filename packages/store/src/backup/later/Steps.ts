@@ -4,7 +4,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import type { Sql } from "../../db/Statement.ts"
 import type { AuditInfo } from "../../moderation/ModerationLog.ts"
 
-/** By this reason, the trigger `tell_of_log_entry` knows that people were told the first time. */
+/** By this reason, the trigger `notify_of_log_entry` knows that people were told the first time. */
 export const audit: AuditInfo = { by: null, reason: "kept by a restore" }
 
 const rowsPerPage = 500
