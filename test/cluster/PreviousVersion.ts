@@ -1,7 +1,8 @@
 /** Unpacks a release of Rookery from the git history, so that tests can run it. */
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
-import { cp, mkdir, readdir, realpath, symlink, writeFile } from "node:fs/promises"
+import { existsSync } from "node:fs"
+import { cp, glob, mkdir, readdir, realpath, symlink, writeFile } from "node:fs/promises"
 import { basename, dirname, join, relative } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
@@ -26,6 +27,11 @@ export const unpack = async (commit: string, folder: string, ...more: ReadonlyAr
     const [from, to] = [join(root, "node_modules", name), join(folder, "node_modules", name)]
     // Our own packages are relative links, so their copies lead to the unpacked code.
     await (name === "@rookery" ? cp(from, to, { recursive: true, verbatimSymlinks: true }) : symlink(from, to))
+  }
+  // A package has its own copy of a library if another version has taken the place at the top.
+  for await (const manifest of glob("{*,packages/*}/package.json", { cwd: folder })) {
+    const libraries = join(dirname(manifest), "node_modules")
+    if (existsSync(join(root, libraries))) await symlink(join(root, libraries), join(folder, libraries))
   }
 }
 
