@@ -9,16 +9,8 @@ interface Intended {
 
 /** Each entry is a break of a promise, or the correction of a wrong result. It also belongs in the changelog. */
 const intended: Readonly<Record<"requests" | "settings", ReadonlyArray<Intended>>> = {
-  requests: [
-    { where: /^another's personal invitation\/join\./, why: "personal invitations are exclusive by default" },
-    { where: /\/(?:upload|below)\.body\.preview_url$/, why: "the preview of an upload has a link that expires" }
-  ],
-  settings: [
-    { where: /^REGISTRATIONS_OPEN$/, why: "sign-up waits for an owner by default" },
-    { where: /^SEARCH_INDEX_MILLIS$/, why: "a busy server indexes posts less often" },
-    { where: /^TRUSTED_PROXIES$/, why: "a proxy on loopback is trusted by default" },
-    { where: /^(?:SHARED_ADDRESSES|CROWD_CACHING)\b/, why: "every server makes room for crowds" }
-  ]
+  requests: [],
+  settings: []
 }
 
 interface Difference {

@@ -1,4 +1,5 @@
 /** What clients of the previous release send. To cover more, add a step or a scenario: the release supplies the answers. */
+import * as AccountRequests from "./AccountRequests.ts"
 import * as AppRequests from "./AppRequests.ts"
 import * as CommunityRequests from "./CommunityRequests.ts"
 import * as CrowdRequests from "./CrowdRequests.ts"
@@ -8,6 +9,7 @@ import * as PictureRequests from "./PictureRequests.ts"
 import * as PostRequests from "./PostRequests.ts"
 import * as ProtectionRequests from "./ProtectionRequests.ts"
 import type { Scenario } from "./Replay.ts"
+import * as SanctionRequests from "./SanctionRequests.ts"
 
 const poll = { options: ["yes", "no"], expires_in: 3_600 }
 
@@ -82,5 +84,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...CrowdRequests.scenarios,
   ...ProtectionRequests.scenarios,
   ...PhoneAppRequests.scenarios,
-  ...PictureRequests.scenarios
+  ...PictureRequests.scenarios,
+  ...AccountRequests.scenarios,
+  ...SanctionRequests.scenarios
 }
