@@ -20,7 +20,7 @@ it.live("the full scan continues after a restart, and starts anew after a noted 
       yield* east.start
       const levels = query(
         east,
-        "SELECT FROM gossip_datacenters JOIN datacenter_levels USING (number) WHERE reads_references"
+        "SELECT FROM gossip_datacenters JOIN datacenter_levels USING (number) WHERE NOT own"
       )
       yield* until("the west's level", levels, (rows) => rows.length > 0)
       rounds = 0

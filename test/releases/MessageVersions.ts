@@ -11,12 +11,6 @@ export type Load = <Module>(specifier: string) => Module
 
 export const current: Load = createRequire(import.meta.url)
 
-/** The packages of 0.10 export their files under `internal/`. */
-const inRelease = (specifier: string): string => {
-  const [scope, name, ...path] = specifier.split("/")
-  return [scope, name, "internal", ...path].join("/")
-}
-
 /** Call it in a suite. Its tests are skipped if git does not have the commit. */
 export const released = (commit: string): Load => {
   const scope = Scope.makeUnsafe()
@@ -30,5 +24,5 @@ export const released = (commit: string): Load => {
     skip(folder === undefined, `NOT tested: git does not have commit ${commit}. Use a full clone`)
   )
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
-  return (specifier) => createRequire(join(folder!, "package.json"))(inRelease(specifier))
+  return (specifier) => createRequire(join(folder!, "package.json"))(specifier)
 }

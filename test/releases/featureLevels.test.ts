@@ -12,10 +12,11 @@ import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { released } from "./MessageVersions.ts"
-import { commitOf, releases } from "./Releases.ts"
+import { previous, releases } from "./Releases.ts"
 
 const { current, oldest } = FeatureLevels
-const old = released(commitOf("0.10"))
+const unsupported = releases.at(-2)!
+const old = released(previous.commit)
 
 beforeAll(() => void Object.assign(FeatureLevels.features, { example: current }))
 afterAll(() => void Reflect.deleteProperty(FeatureLevels.features, "example"))
@@ -33,9 +34,9 @@ const answers = Effect.gen(function*() {
   return [yield* levels.allHere("example"), inSql.length === 1, yield* levels.allEverywhere("example")]
 })
 
-it("the oldest level is that of the previous release", () => assert.strictEqual(oldest, releases.at(-1)!.level))
+it("the oldest level is that of the previous release", () => assert.strictEqual(oldest, previous.level))
 
-it.live("a process of 0.10 lowers the level while it runs, also on a lease that a later process had", () =>
+it.live("a process of the previous release lowers the level while it runs, also on a lease that a later process had", () =>
   onDatabase(Effect.gen(function*() {
     const [sql, leases] = [yield* SqlClient.SqlClient, yield* LeaseStore]
     const oldLeases = yield* old<{ make: typeof LeaseStore.make }>("@rookery/store/ids/LeaseStore").make
@@ -51,7 +52,10 @@ it.live("a process of 0.10 lowers the level while it runs, also on a lease that 
     assert.deepStrictEqual(yield* LevelReport.read, { here: oldest, everywhere: oldest, behind, others: [] })
     assert.deepStrictEqual(yield* answers, [false, false, false])
     assert.include(yield* UpgradeChecks.featureLevel, { status: "warning" })
-    assert.strictEqual(LevelReport.describe(yield* LevelReport.read)[1], "  old front http://host has 6 (0.10)")
+    assert.strictEqual(
+      LevelReport.describe(yield* LevelReport.read)[1],
+      `  old front http://host has ${oldest} (${previous.version})`
+    )
 
     yield* sql`UPDATE machine_leases SET expires_at = 0 WHERE machine = 7`
     assert.deepStrictEqual(yield* answers, [true, true, true])
@@ -62,10 +66,8 @@ const addDatacenters = SqlClient.SqlClient.use((sql) =>
   sql`SELECT gossip_enable('{a,b}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[], '[]')`
 )
 
-/** The own datacenter must not be among them: expiry deletes the old posts of those that answer reads. */
-const abilities = SqlClient.SqlClient.use((sql) =>
-  sql`SELECT name FROM gossip_datacenters WHERE reads_references OR answers_reads`
-)
+/** The own datacenter must not be among them: 0.11 deletes the old posts of those that answer reads. */
+const abilities = SqlClient.SqlClient.use((sql) => sql`SELECT name FROM gossip_datacenters WHERE answers_reads`)
 
 it.live("another datacenter counts once it has answered, and may go back", () =>
   onDatabase(Effect.gen(function*() {
@@ -81,7 +83,9 @@ it.live("another datacenter counts once it has answered, and may go back", () =>
       yield* levels.saveOther(1, said)
       assert.strictEqual(yield* everywhere, Math.min(said, current))
     }
-    assert.deepStrictEqual(LevelReport.laggards(yield* levels.read), ["datacenter b has 5 (0.9)"])
+    assert.deepStrictEqual(LevelReport.laggards(yield* levels.read), [
+      `datacenter b has ${oldest - 1} (${unsupported.version})`
+    ])
   })))
 
 describe.concurrent("the migration", () => {
@@ -107,7 +111,7 @@ describe.concurrent("the migration", () => {
       }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" })))
     }))
 
-  it.live.each(["0.1", "0.9"])(
+  it.live.each(["0.1", unsupported.version])(
     "refuses beside a process of %s, and runs after its crash",
     (version) =>
       beside(
@@ -117,7 +121,7 @@ describe.concurrent("the migration", () => {
           const { message } = yield* Effect.raceFirst(Effect.flip(run), keepRenewing)
           assert.include(
             message,
-            "before 0.10 use it (front http://host): upgrade every datacenter to 0.10 first, or stop"
+            `before ${previous.version} use it (front http://host): upgrade every datacenter to ${previous.version} first, or stop`
           )
           assert.strictEqual(yield* schemaOf, schema)
           yield* run
@@ -126,9 +130,9 @@ describe.concurrent("the migration", () => {
       )
   )
 
-  it.live("runs beside a process of 0.10", () =>
+  it.live("runs beside a process of the previous release", () =>
     beside(
-      "0.10",
+      previous.version,
       2_000,
       Effect.fnUntraced(function*({ keepRenewing, run }) {
         yield* Effect.raceFirst(run, keepRenewing)

@@ -14,7 +14,7 @@ import * as WordCodec from "@rookery/protocol/WordCodec"
 import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import type * as SnapshotStoreRedis from "@rookery/store/timelines/SnapshotStoreRedis"
 import { longestEmoji } from "@rookery/testkit/AwkwardText"
-import { Arbitrary, Effect, Predicate, Redacted, Result, Schema, Struct } from "effect"
+import { Arbitrary, Effect, Redacted, Result, Schema } from "effect"
 import type { Entity } from "effect/cluster"
 import { type Rpc, RpcSchema } from "effect/rpc"
 import { blocks, makeValues, seed } from "./MessageValues.ts"
@@ -22,9 +22,6 @@ import { current, type Load, released } from "./MessageVersions.ts"
 import { previous } from "./Releases.ts"
 
 const rounds = 50
-
-/** Keys of the heartbeat that the release reads only if `featureLevel` is missing. */
-const retiredKeys = ["readsReferences", "answersReads"]
 
 const codecsOf = (load: Load) => ({
   south: load<typeof Datacenters>("@rookery/datacenters/Datacenters").make(blocks, "south"),
@@ -150,22 +147,24 @@ const schemasOf = (load: Load) =>
   )
 
 /** The release declares these messages only for its own predecessors. */
-const neverSent = ["Session Session Presence", "TimelineShard TimelineShard ChangeFollow"]
+const neverSent = ["TimelineShard TimelineShard Deliver"]
   .flatMap((name) => [`@rookery/protocol/${name}`, `@rookery/protocol/${name} result`])
 
-/** The release declares `sharedBy`, `branches` and `postIds` as optional, but always sends them. */
-const asSent = (name: string, value: unknown): unknown => {
-  if (Predicate.isTagged(value, "AuthorsPosted")) return { postIds: [], ...value }
-  if (name.endsWith("thread request")) return { branches: { author: 1n, from: 0n, size: 1 }, ...value as object }
-  return name.endsWith("TimelineShard Events") ? { sharedBy: "front", ...value as object } : value
+/** The release declares `unaware`, and the `visibility` of an imported post, as optional, but always sends them. */
+const asSent = (name: string, value): unknown => {
+  const withVisibility = (found) => ({ visibility: 0, ...found })
+  if (name.endsWith("isKnown answer")) return { unaware: [], ...value }
+  if (name.endsWith("findPosts answer")) return { posts: value.posts.map(withVisibility) }
+  if (!/ posts(?:WithPictures)? request$/.test(name)) return value
+  const items = value.items.map((post) =>
+    post.parent?.found ? { ...post, parent: { ...post.parent, found: withVisibility(post.parent.found) } } : post
+  )
+  return { ...value, items }
 }
 
 /** Returns what the receiver reads, or the error's text. */
 const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<unknown, unknown>, value: unknown) => {
-  const isHeartbeat = Predicate.isObject(value) && retiredKeys.some((key) => key in value)
-  const sent = Schema.encodeUnknownSync(Schema.toCodecJson(sender))(
-    isHeartbeat ? Struct.omit(value, retiredKeys) : value
-  )
+  const sent = Schema.encodeUnknownSync(Schema.toCodecJson(sender))(value)
   return Result.getOrElse(Schema.decodeUnknownResult(Schema.toCodecJson(receiver))(sent), String)
 }
 
@@ -259,13 +258,6 @@ describe(`${previous.version} and the current code (seed ${seed})`, () => {
         }))
     }
   )
-
-  it("the release is asked for whole texts and for parts", () => {
-    const [id, now, released] = [makeValues().north(), codecsOf(current), codecsOf(old)]
-    const request = released.contents.decodeRequest(now.contents.encodeWants([{ id, version: 1 }]))
-    assert.include(request, { readsLongTexts: true, readsParts: true })
-    assert.isTrue(released.histories.asksForParts(now.histories.encodeRequest(id)))
-  })
 
   it("the release reads the longest profile, and the longest version of a post", () => {
     const { account, revision } = makeValues()

@@ -21,15 +21,11 @@ it("all packages and the lock file have the version that the programs report", (
   }
 })
 
-it("the manual and the changelog name this version and each release", () => {
+it("the manual names this version, and the changelog each release", () => {
   for (const page of ["README.md", "docs/operations/install.md"]) assert.include(read(page), `rookery-${version}.tgz`)
   const sections = read("CHANGELOG.md").split("\n").filter((line) => line.startsWith("## "))
   assert.deepStrictEqual(
     sections.map((line) => line.slice(3).split(":")[0]),
     [version, ...releases.map((release) => release.version).reverse()]
   )
-  const table = read("docs/development/compatibility.md")
-  for (const { commit, schema, version } of releases) {
-    assert.include(table, `| ${version} | \`${commit}\` | \`${schema}\` |`)
-  }
 })

@@ -136,7 +136,7 @@ describe("the index of recent ids", () => {
 
   it.live("is not used in a sparse datacenter", () =>
     withIndex(function*({ demand, home, sql }) {
-      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes, rows_from, answers_reads) VALUES (0, 'east', true, '{}', 1, NULL)`
+      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes, rows_from) VALUES (0, 'east', true, '{}', 1)`
       yield* demand()
       assert.isUndefined(yield* home)
     }))

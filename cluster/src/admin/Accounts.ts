@@ -17,7 +17,6 @@ import { IdSource } from "@rookery/store/ids/IdSource"
 import { opensAlone } from "@rookery/store/logIn/LogInStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, Option, Stream } from "effect"
 import { AdminError } from "./AdminError.ts"
@@ -178,7 +177,7 @@ export const resetSecondFactors = Effect.fnUntraced(function*(username: string, 
 
 /** Changes a username. Returns the account as it was before. */
 export const rename = Effect.fnUntraced(
-  function*(username: string, wanted: Omit<Rename, "account">, needs: Omit<Renaming.Needs, "levels">) {
+  function*(username: string, wanted: Omit<Rename, "account">, needs: Renaming.Needs) {
     const account = yield* findPerson(username)
     if (account.remote) {
       return yield* new AdminError({
@@ -186,7 +185,7 @@ export const rename = Effect.fnUntraced(
       })
     }
     yield* Effect.catchTag(
-      Renaming.rename({ ...needs, levels: yield* FeatureLevelStore.make }, account, wanted),
+      Renaming.rename(needs, account, wanted),
       "ApiError",
       ({ error }) => new AdminError({ message: error })
     )

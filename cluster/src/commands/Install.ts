@@ -9,7 +9,7 @@ import { pathFlag } from "../admin/PathArgument.ts"
 import { install } from "../install/Install.ts"
 import * as Machine from "../install/Machine.ts"
 import { packaged } from "../programs/Packaged.ts"
-import { acceptLostMedia, eraseAgain, exact, identity, toggle } from "./backup/Backup.ts"
+import { acceptLostMedia, exact, identity, toggle } from "./backup/Backup.ts"
 
 const flags = {
   domain: Flag.String("domain").pipe(
@@ -31,7 +31,6 @@ const flags = {
   replace: toggle("replace", "with --restore: replace the data of the installed server"),
   exact,
   withoutKey: toggle("without-key", "with --restore: give up the secrets of a lost ENCRYPTION_KEY"),
-  eraseAgain,
   acceptLostMedia,
   dryRun: Flag.Boolean("dry-run").pipe(Flag.withDefault(false), Flag.withDescription("show the plan; change nothing")),
   root: pathFlag("root").pipe(
@@ -46,7 +45,7 @@ export const command = Command.make(
   Effect.fnUntraced(function*({ domain, dryRun, fronts, identity, restore, root, ...toggles }) {
     if (Option.isNone(restore) && (identity !== undefined || Object.values(toggles).includes(true))) {
       return yield* new AdminError({
-        message: "--identity, --replace, --exact, --without-key, --erase-again and --accept-lost-media need --restore"
+        message: "--identity, --replace, --exact, --without-key and --accept-lost-media need --restore"
       })
     }
     if (packaged === undefined) {

@@ -14,9 +14,6 @@ import type { RpcSerialization } from "effect/rpc"
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto"
 import type { Socket } from "node:net"
 
-/** `absent` means that the peer does not know the handshake. Its bytes are then still unread. */
-export type Proof = "right" | "wrong" | "absent"
-
 /** Of a nonce, and of a proof. */
 const BYTES = 32
 const challenge = Buffer.from("rookery-challenge")
@@ -35,19 +32,12 @@ const read = (socket: Socket, count: number): Promise<Buffer> =>
     attempt()
   })
 
-/** Consumes `expected`, or nothing. It reads byte by byte, since another first message may be shorter. */
-const skip = async (socket: Socket, expected: Buffer): Promise<boolean> => {
-  for (let at = 0; at < expected.length; at++) {
-    const byte = await read(socket, 1)
-    if (byte[0] === expected[at]) continue
-    socket.unshift(Buffer.concat([expected.subarray(0, at), byte]))
-    return false
-  }
-  return true
-}
+const receives = async (socket: Socket, expected: Buffer): Promise<boolean> =>
+  (await read(socket, expected.length)).equals(expected)
 
+/** Both sides return whether the peer has proved the secret. */
 export const make = (secret: Redacted.Redacted, serialization: RpcSerialization.RpcSerialization["Service"]) => {
-  // These are ordinary messages. A listener of 0.10 ignores the first and answers the second.
+  // Members of the previous release expect exactly these bytes.
   const hello = Buffer.from(
     serialization.makeUnsafe().encode([{ _tag: "Ack", requestId: "rookery-hello" }, { _tag: "Ping" }])!
   )
@@ -55,23 +45,23 @@ export const make = (secret: Redacted.Redacted, serialization: RpcSerialization.
     createHmac("sha256", Redacted.value(secret)).update(side).update(Buffer.concat(nonces)).update(address).digest()
 
   /** `address` is the listener's name in the cluster. */
-  const asCaller = async (socket: Socket, address: string): Promise<Proof> => {
+  const asCaller = async (socket: Socket, address: string): Promise<boolean> => {
     socket.write(hello)
-    if (!(await skip(socket, challenge))) return "absent"
+    if (!(await receives(socket, challenge))) return false
     const own = randomBytes(BYTES)
     const nonces = [await read(socket, BYTES), own]
     socket.write(Buffer.concat([own, proofOf("caller", nonces, address)]))
-    return timingSafeEqual(await read(socket, BYTES), proofOf("listener", nonces, address)) ? "right" : "wrong"
+    return timingSafeEqual(await read(socket, BYTES), proofOf("listener", nonces, address))
   }
 
-  const asListener = async (socket: Socket, address: string): Promise<Proof> => {
-    if (!(await skip(socket, hello))) return "absent"
+  const asListener = async (socket: Socket, address: string): Promise<boolean> => {
+    if (!(await receives(socket, hello))) return false
     const own = randomBytes(BYTES)
     socket.write(Buffer.concat([challenge, own]))
     const nonces = [own, await read(socket, BYTES)]
-    if (!timingSafeEqual(await read(socket, BYTES), proofOf("caller", nonces, address))) return "wrong"
+    if (!timingSafeEqual(await read(socket, BYTES), proofOf("caller", nonces, address))) return false
     socket.write(proofOf("listener", nonces, address))
-    return "right"
+    return true
   }
 
   return { asCaller, asListener }

@@ -1,52 +1,33 @@
-/**
- * Admits a connection between members only if the peer proves the cluster's secret (`Handshake.ts`). Processes of 0.10
- * cannot, so connections without a proof are allowed for as long as one of them runs.
- */
+/** Admits a connection between members only if the peer proves the cluster's secret (`Handshake.ts`). */
 import * as NodeSocket from "@effect/platform-node/NodeSocket"
 import * as Logs from "@rookery/observe/Logs"
 import * as MemberSecret from "@rookery/store/cluster/MemberSecret"
-import { FeatureLevelStore, freshMillis } from "@rookery/store/releases/FeatureLevelStore"
-import { Context, Effect, Layer, Option, Schedule } from "effect"
+import { Context, Effect, Layer, Option } from "effect"
 import { RpcSerialization } from "effect/rpc"
 import { SocketServer } from "effect/socket"
 import type { Socket } from "node:net"
 import * as Handshake from "./Handshake.ts"
 
-/** A caller of 0.10 may be silent until its first ping, after 5 s. */
 const HANDSHAKE_LIMIT_MS = 10_000
 const LOG_INTERVAL_MS = 60_000
 
 const make = Effect.gen(function*() {
   const handshake = Handshake.make(yield* MemberSecret.obtain, yield* RpcSerialization.RpcSerialization)
-  const allCanProve = (yield* FeatureLevelStore.make).allHere("memberProof")
-  // The cached level may be from before a rollback started its first process. So a yes is checked once more.
-  const isRequired = Effect.flatMap(
-    allCanProve,
-    (can) => can ? Effect.delay(allCanProve, freshMillis + 100) : Effect.succeed(false)
-  )
-  /** Without the database, connections that were admitted stay, and no new ones are. */
-  const closeOnceRequired = (socket: Socket) =>
-    Effect.orElseSucceed(isRequired, () => false).pipe(
-      Effect.repeat({ until: Boolean, schedule: Schedule.spaced(freshMillis) }),
-      Effect.andThen(Effect.sync(() => socket.destroy()))
-    )
 
   let loggedAt = Number.NEGATIVE_INFINITY
-  const logRefusal = (peer: string | undefined, proof: Handshake.Proof) => {
+  const logRefusal = (peer: string | undefined) => {
     if (performance.now() - loggedAt < LOG_INTERVAL_MS) return Effect.void
     loggedAt = performance.now()
-    return Effect.annotateLogs(Effect.logWarning(Logs.names.memberRefused), { peer, proof })
+    return Effect.annotateLogs(Effect.logWarning(Logs.names.memberRefused), { peer })
   }
 
-  /** Returns whether the connection may be used until the scope closes. If not, it is closed. */
+  /** Returns whether the connection may be used. If not, it is closed. */
   const admit = (side: keyof typeof handshake) => (socket: Socket, address: string) =>
     Effect.gen(function*() {
       const peer = socket.remoteAddress
-      const proof = yield* Effect.tryPromise(() => handshake[side](socket, address))
-      if (proof === "right") return true
-      if (proof === "wrong" || (yield* isRequired)) return yield* Effect.as(logRefusal(peer, proof), false)
-      yield* Effect.forkScoped(closeOnceRequired(socket))
-      return !socket.destroyed
+      const isProved = yield* Effect.tryPromise(() => handshake[side](socket, address))
+      if (!isProved) yield* logRefusal(peer)
+      return isProved
     }).pipe(
       Effect.timeout(HANDSHAKE_LIMIT_MS),
       // Connections that end early are usual: `RunnerProbe` makes them.
@@ -76,8 +57,7 @@ export const layerServer = (address: string) =>
       )
       return SocketServer.SocketServer.of({
         ...server,
-        run: (handler) =>
-          server.run((socket) => Effect.scoped(Effect.when(Effect.suspend(() => handler(socket)), isAdmitted)))
+        run: (handler) => server.run((socket) => Effect.when(Effect.suspend(() => handler(socket)), isAdmitted))
       })
     })
   )

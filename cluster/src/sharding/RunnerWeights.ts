@@ -8,12 +8,6 @@
 import { Effect, Equal, Layer, Option } from "effect"
 import { Runner, RunnerStorage, ShardingConfig } from "effect/cluster"
 
-/**
- * The weight of a member that neither starts nor stops. Release 0.10 moves all shards at once beside a member
- * whose weight is exactly 1.
- */
-export const FULL = 1023 / 1024
-
 /** Whether the member is a runner that is not on standby. */
 export const takesShards = (member: Runner.Runner): boolean => member.groups.length > 0
 

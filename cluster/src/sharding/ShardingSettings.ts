@@ -2,7 +2,6 @@
 import { Duration, Option } from "effect"
 import { RunnerAddress, type ShardingConfig } from "effect/cluster"
 import * as LostShards from "./LostShards.ts"
-import * as RunnerWeights from "./RunnerWeights.ts"
 
 /** Address and role of a process in the cluster. */
 export interface Member {
@@ -77,7 +76,6 @@ export const clusterConfig = (knobs: Knobs, member: Member): Partial<Config> => 
   runnerAddress: Option.some(RunnerAddress.make(member.host, member.port)),
   runnerListenAddress: Option.some(RunnerAddress.make(member.listenHost ?? member.host, member.port)),
   assignedShardGroups: member.holdsShards ? ["default"] : [],
-  runnerShardWeight: RunnerWeights.FULL,
   shardLockExpiration: knobs.lockExpirationMillis,
   shardLockRefreshInterval: knobs.lockRefreshMillis,
   // `ShardingClock` recognises this object.

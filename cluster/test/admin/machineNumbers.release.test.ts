@@ -124,7 +124,6 @@ it.live("after 0.4 gave a number away, the server starts, expiry keeps its posts
     Effect.fnUntraced(function*(sql, post) {
       yield* sql`SELECT gossip_start('{a,b}', 0::smallint, ${int2s([...cells().machineOwners])})`
       yield* GossipStore.enable(cells())
-      yield* sql`UPDATE gossip_datacenters SET answers_reads = NULL WHERE own`
       yield* Expiry.expireNow(sql, 1)
       assert.lengthOf(yield* sql`SELECT FROM gossip_datacenters WHERE expired_to > ${post}`, 1)
       assert.deepStrictEqual(yield* sql`SELECT text FROM posts`, [{ text: "Tea" }])

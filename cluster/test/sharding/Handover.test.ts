@@ -90,7 +90,7 @@ const setUp = Effect.fnUntraced(function*(frontWeight: number) {
 describe("a runner", () => {
   it.effect("takes its shards in steps, and gives them away in steps", () =>
     Effect.gen(function*() {
-      const { countsDuring, second } = yield* setUp(RunnerWeights.FULL)
+      const { countsDuring, second } = yield* setUp(1)
       const joining = yield* countsDuring(second.join)
       const counts = [...joining, ...(yield* countsDuring(second.leave))]
       assert.closeTo(joining.at(-1)!, shards.length / 2, 1)

@@ -1,9 +1,8 @@
-/** Members with real sockets, beside programs that speak their protocol without the secret, as 0.10 does. */
+/** Members with real sockets, beside programs that speak their protocol without the secret. */
 import { assert, inject, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as Dump from "@rookery/store/backup/Dump"
 import * as Client from "@rookery/store/db/Client"
-import { eventually } from "@rookery/testkit/runner/Waiting"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Latch, Layer, Redacted, Stream } from "effect"
 import { RunnerAddress, Runners } from "effect/cluster"
@@ -31,24 +30,17 @@ const setUp = Effect.gen(function*() {
     const runners = Context.get(yield* Effect.provide(Layer.build(Layer.fresh(sockets)), database), Runners.Runners)
     return { port, reaches: (other: number) => Effect.isSuccess(runners.ping(RunnerAddress.make(host, other))) }
   })
-  const startEarlier = Effect.andThen(
-    sql`INSERT INTO lease_levels VALUES (3, 'front/1', 6)`,
-    sql`INSERT INTO machine_leases (machine, holder, expires_at) VALUES (3, 'front/1', 9e15)
-      ON CONFLICT (machine) DO UPDATE SET holder = excluded.holder, expires_at = excluded.expires_at`
-  )
-  const stopEarlier = sql`UPDATE machine_leases SET expires_at = 0 WHERE machine = 3`
-  return { database, sql, startEarlier, startMember, stopEarlier }
+  return { database, sql, startMember }
 })
 
-/** Connects without a proof, and sends a ping. */
+/** Connects without a proof, and sends a ping. Returns whether an answer comes. */
 const pingPlainly = Effect.fnUntraced(function*(port: number) {
   const socket = connect(port, host).on("error", () => {})
   yield* Effect.addFinalizer(() => Effect.sync(() => socket.destroy()))
   socket.write(frame("Ping"))
-  const isAnswered = yield* Effect.callback((resume) => {
+  return yield* Effect.callback((resume) => {
     socket.on("data", () => resume(Effect.succeed(true))).on("close", () => resume(Effect.succeed(false)))
   })
-  return { isAnswered, closed: eventually(Effect.sync(() => socket.closed), Boolean) }
 })
 
 const listen = Effect.fnUntraced(function*(onConnection) {
@@ -86,33 +78,13 @@ it.live("members talk only to those who have their secret", () =>
         member: other.reaches(one.port),
         foreign: foreign.reaches(one.port),
         relayed: other.reaches(relay),
-        plain: Effect.map(pingPlainly(one.port), ({ isAnswered }) => isAnswered),
+        plain: pingPlainly(one.port),
         sentToPlain: Effect.map(one.reaches(plain.port), () => plain.seen.requests > 0)
       },
       { concurrency: "unbounded" }
     )
     assert.deepStrictEqual(outcomes, { member: true, foreign: false, relayed: false, plain: false, sentToPlain: false })
   }), LIMIT_MS)
-
-it.live(
-  "connections without a proof work from the start of a process of 0.10 until its end",
-  () =>
-    Effect.gen(function*() {
-      const { startEarlier, startMember, stopEarlier } = yield* setUp
-      const { port, reaches } = yield* startMember
-      assert.isFalse((yield* pingPlainly(port)).isAnswered)
-      // The member has just read the higher level.
-      yield* startEarlier
-      const incoming = yield* pingPlainly(port)
-      assert.isTrue(incoming.isAnswered)
-      const plain = yield* listenPlainly
-      yield* reaches(plain.port)
-      assert.isAbove(plain.seen.requests, 0)
-      yield* stopEarlier
-      yield* incoming.closed
-    }),
-  LIMIT_MS
-)
 
 it.live("a backup lacks the secret", () =>
   Effect.gen(function*() {

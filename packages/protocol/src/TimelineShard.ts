@@ -12,14 +12,8 @@ import { ModeRow } from "./Author.ts"
 import { Unavailable } from "./Errors.ts"
 
 /**
- * Puts the posts of a `DeliveryBatch` into the windows, and then returns. Calls may be repeated or arrive out of order.
- * Only runners of 0.10 send it, after `DeliverToRunner` has ended with a defect.
- */
-export const Deliver = Rpc.make("Deliver", { payload: { batch: Schema.Uint8Array }, error: Unavailable })
-
-/**
- * Like `Deliver`, for any shards of the same runner. `batches` is a `RunnerBatch`, and `statuses` has the result for each
- * shard. `runner` identifies the running process.
+ * Puts posts into the windows of any shards of the same runner, and then returns. Calls may be repeated or arrive out of
+ * order. `batches` is a `RunnerBatch`, and `statuses` has the result for each shard. `runner` identifies the running process.
  */
 export const DeliverToRunner = Rpc.make("DeliverToRunner", {
   payload: { batches: Schema.Uint8Array },
@@ -127,7 +121,6 @@ export const PublicTimelinePages = Rpc.make("PublicTimelinePages", {
 })
 
 export const TimelineShard = Entity.make("TimelineShard", [
-  Deliver,
   DeliverToRunner,
   Read,
   ReadMemory,

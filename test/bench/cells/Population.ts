@@ -41,7 +41,7 @@ const analyze = (cells: ReadonlyArray<Cell>) =>
 export const load = Effect.fnUntraced(
   function*(cells: ReadonlyArray<Cell>, workload: Workload, cellOf: (person: number) => number) {
     // Until a cell has heard that all others are sparse, it sends them its counters.
-    const sparse = "SELECT count(*) AS n FROM gossip_datacenters WHERE answers_reads AND NOT gets_all_counts"
+    const sparse = "SELECT count(*) AS n FROM gossip_datacenters WHERE NOT own AND NOT gets_all_counts"
     yield* awaitSum(cells, "links between sparse cells", cells.length * (cells.length - 1), sparse)
     const machines = yield* Effect.forEach(cells, freeMachine)
     const joined = Date.now() - dayMillis

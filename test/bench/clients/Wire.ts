@@ -116,7 +116,7 @@ const readForYou = Effect.fnUntraced(function*(server: Server, url: string, { pe
   const regulars = people.slice(2 * readers, 3 * readers)
   yield* query(
     url,
-    `INSERT INTO for_you_seen (account, post_ids)
+    `INSERT INTO for_you_seen_parts (account, post_ids)
     SELECT id, ARRAY(SELECT id FROM posts ORDER BY id LIMIT ${seenByRegulars}) FROM accounts
     WHERE id IN (${regulars.map(({ accountId }) => accountId).join(",")})`
   )

@@ -155,8 +155,6 @@ export const exact = toggle(
   "with --replace: also undo later deletions, password changes, blocks and sanctions"
 )
 
-export const eraseAgain = toggle("erase-again", "has no effect: --replace keeps later deletions by itself")
-
 /** Finds and verifies the backup at `address`, and prints a summary. */
 export const findAndCheck = Effect.fnUntraced(
   function*(address: string, identityFile: string | undefined, cell?: string) {
@@ -194,7 +192,6 @@ export const restore = Command.make(
     exact,
     check: toggle("check", "only check the file; change nothing"),
     withoutKey,
-    eraseAgain,
     acceptLostMedia,
     allowNoSafetyCopy
   },

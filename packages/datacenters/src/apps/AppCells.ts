@@ -7,7 +7,6 @@ import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { AppCells, DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { type App, AppStore } from "@rookery/store/apps/AppStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -98,11 +97,7 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
   const { datacenters } = topology
   const [apps, store] = yield* Effect.all([AppStore, AppCellStore.make])
   const [decide, spread] = yield* Effect.all([makeDecide(topology), Placement.makeSpread(topology)])
-  const [admit, levels, sql] = yield* Effect.all([
-    makeAdmit(topology, store),
-    FeatureLevelStore.make,
-    SqlClient.SqlClient
-  ])
+  const [admit, sql] = yield* Effect.all([makeAdmit(topology, store), SqlClient.SqlClient])
 
   /** Reads the option from the database, since the fronts' cached copies change at different times. */
   const chooseFor = (id: bigint, chosen: number | undefined): Choose =>
@@ -140,7 +135,6 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
     own: datacenters.own,
     names: datacenters.names,
     ownerOf: (account) => Datacenters.ownerOf(datacenters, account),
-    canChoose: levels.allEverywhere("chosenDatacenters"),
     copyLinks: (cell) =>
       cell === datacenters.own ?
         Effect.succeed(true) :
@@ -154,7 +148,7 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
     },
     find: Effect.fnUntraced(function*(app, externalId, wantsPlace, name) {
       const chosen = name === undefined ? undefined : datacenters.names.indexOf(name)
-      const place = wantsPlace && (chosen === undefined || (chosen !== -1 && (yield* port.canChoose)))
+      const place = wantsPlace && chosen !== -1
       const [{ account }] = (yield* store.known(app.id, [externalId])) as [AppCellStore.Known]
       const cell = account === null
         ? (yield* askAppsCell({ app, externalId, place, chosen })) ?? undefined

@@ -126,9 +126,12 @@ export const make = Effect.fnUntraced(
     ).pipe(Effect.mapError(explain))
 
     const sendPosts = (cell: number, posts: ReadonlyArray<Post>) =>
-      posts.some(({ pictures }) => pictures !== undefined)
-        ? send(cell, AppRequests.postsWithPictures, posts, encodingMillis)
-        : send(cell, AppRequests.posts, posts)
+      send(
+        cell,
+        AppRequests.posts,
+        posts,
+        posts.some(({ pictures }) => pictures !== undefined) ? encodingMillis : undefined
+      )
 
     /** Writes each item in the cell of its account. */
     const byOwner = <T>(

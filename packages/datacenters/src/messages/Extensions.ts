@@ -32,7 +32,3 @@ export const take = (from: ByteCodec.ByteReader, wanted: number): ReadonlyMap<nu
   }
   return values
 }
-
-/** Writes a field of the whole message that has no value. */
-export const putFlag = (out: ByteCodec.ByteWriter, field: number): void =>
-  put(out, { field, item: wholeMessage, value: new Uint8Array() })

@@ -6,7 +6,6 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Datacenters } from "../Datacenters.ts"
 import type { PostContent } from "../posts/PostContent.ts"
 import * as ByteCodec from "./ByteCodec.ts"
-import * as Extensions from "./Extensions.ts"
 import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 import * as PartsCodec from "./PartsCodec.ts"
@@ -38,9 +37,6 @@ const mentionsMax = 1_000
 /** Most bytes of contents in one answer, unless it has only one. */
 const bytesMax = 300 * 1024
 
-/** Extensions of a request, without values. Only 0.10 reads them: without them, it shortens texts and sends no parts. */
-const requestFields = { longTexts: 1, parts: 2 } as const
-
 export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
   const out = ByteCodec.writer(16 + wants.length * 12)
   ByteCodec.putNumber(out, wants.length)
@@ -48,8 +44,6 @@ export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
     ByteCodec.putId(out, id)
     ByteCodec.putNumber(out, version)
   }
-  Extensions.putFlag(out, requestFields.longTexts)
-  Extensions.putFlag(out, requestFields.parts)
   return ByteCodec.bytesOf(out)
 }
 

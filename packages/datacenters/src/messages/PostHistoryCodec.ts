@@ -5,7 +5,6 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
 import * as ByteCodec from "./ByteCodec.ts"
-import * as Extensions from "./Extensions.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 import * as PartsCodec from "./PartsCodec.ts"
 
@@ -17,13 +16,9 @@ const optionsMax = 100
 /** Most bytes of versions in one answer. */
 const bytesMax = 300 * 1024
 
-/** Extensions of a request. `parts` has no value: only 0.10 reads it, and sends no parts without it. */
-const requestFields = { parts: 1 } as const
-
 export const encodeRequest = (id: PostId): Uint8Array => {
   const out = ByteCodec.writer(16)
   ByteCodec.putId(out, id)
-  Extensions.putFlag(out, requestFields.parts)
   return ByteCodec.bytesOf(out)
 }
 

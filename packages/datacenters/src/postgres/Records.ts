@@ -46,20 +46,12 @@ const isKept = (sql: SqlClient.SqlClient, { asker, rowsFrom }: GossipRange, post
     OR EXISTS (SELECT FROM quotes k WHERE k.post_id = ${p}.id AND home_of(k.quoted) = ${there} OFFSET 0)) IS TRUE`
 }
 
-/**
- * Condition: the post `p` is in a group, and both sides support groups. A database records that only for other
- * datacenters, so one matching row suffices.
- */
-const isInGroup = (
-  sql: SqlClient.SqlClient,
-  { asker, origin }: GossipRange,
-  post: string
-): Statement.Fragment => sql`(${sql.literal(groupOf(post))} IS NOT NULL AND EXISTS (
-    SELECT FROM gossip_datacenters WHERE number IN (${asker}::smallint, ${origin}::smallint) AND answers_reads))`
+const isInGroup = (sql: SqlClient.SqlClient, post: string): Statement.Fragment =>
+  sql.literal(`(${groupOf(post)} IS NOT NULL)`)
 
 /** The state of the live post `r`. It shows where a process of an earlier version has dropped the group. */
-const stateOf = (sql: SqlClient.SqlClient, range: GossipRange): Statement.Fragment =>
-  sql`(version + (${isInGroup(sql, range, "r")}::int::bigint << 32))`
+const stateOf = (sql: SqlClient.SqlClient): Statement.Fragment =>
+  sql`(version + (${isInGroup(sql, "r")}::int::bigint << 32))`
 
 /** Live direct posts are compared only with datacenters of mentioned people, their tombstones with all. */
 const posts = (
@@ -68,7 +60,7 @@ const posts = (
 ) => {
   const { deletedAfter, from, origin, to } = range
   return sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN ${
-    stateOf(sql, range)
+    stateOf(sql)
   } ELSE -1 END::bigint AS state,
         home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN ${sql.literal(isOpenToFollowers())}
           AND ${isKept(sql, range, "r")}
@@ -79,8 +71,8 @@ const posts = (
 /** Posts of private groups are stored as direct posts. */
 const direct = (sql: SqlClient.SqlClient, range: GossipRange) => {
   const { asker, from, origin, to, withAllDirect = false } = range
-  return sql`SELECT id AS key, 0::bigint AS other, ${stateOf(sql, range)} AS state, home_of(id) = ${origin}::smallint
-      AND (${withAllDirect} OR ${isInGroup(sql, range, "r")} AND ${isKept(sql, range, "r")} OR EXISTS (
+  return sql`SELECT id AS key, 0::bigint AS other, ${stateOf(sql)} AS state, home_of(id) = ${origin}::smallint
+      AND (${withAllDirect} OR ${isInGroup(sql, "r")} AND ${isKept(sql, range, "r")} OR EXISTS (
         SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to} AND ${sql.literal(isMessageOrInPrivateGroup())}
         AND deleted_at IS NULL`
@@ -141,7 +133,7 @@ const polls = (
   const { from, origin, to, withAllDirect = false } = range
   return sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
         SELECT FROM posts p WHERE p.id = r.post_id AND p.deleted_at IS NULL
-          AND (${withAllDirect} OR ${sql.literal(isOpenToFollowers("p"))} OR ${isInGroup(sql, range, "p")}) AND ${
+          AND (${withAllDirect} OR ${sql.literal(isOpenToFollowers("p"))} OR ${isInGroup(sql, "p")}) AND ${
             isKept(sql, range, "p")
           }) AS asked, r
       FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`

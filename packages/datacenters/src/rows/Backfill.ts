@@ -40,7 +40,7 @@ const ownersWithWork = (sql: SqlClient.SqlClient) =>
   Effect.map(
     sql<{ number: number }>`
       SELECT number::int FROM gossip_datacenters
-      WHERE answers_reads AND EXISTS (SELECT FROM backfills WHERE datacenter = number OFFSET 0)`,
+      WHERE NOT own AND EXISTS (SELECT FROM backfills WHERE datacenter = number OFFSET 0)`,
     (rows) => rows.map(({ number }) => number)
   )
 

@@ -21,7 +21,7 @@ const rowsPerStep = 2_000
 /** How long fronts get to learn of a higher `rows_from`, in milliseconds. They read it once a second. */
 const noticeMillis = 2_000
 
-const isAsked = (id: string): string => `home_of(${id}) IN (SELECT number FROM gossip_datacenters WHERE answers_reads)`
+const isAsked = (id: string): string => `home_of(${id}) IN (SELECT number FROM gossip_datacenters WHERE NOT own)`
 const has = (rows: string): string => `EXISTS (SELECT FROM ${rows} OFFSET 0)`
 
 /**

@@ -35,7 +35,7 @@ export const read = (sql: SqlClient.SqlClient): Sql<Retention> =>
   Effect.map(
     sql<{ rowsFrom: bigint; owners: ReadonlyArray<number> }>`
       SELECT CASE WHEN rows_from > (SELECT min(id) FROM accounts) THEN rows_from ELSE 0 END AS "rowsFrom",
-        ARRAY(SELECT number::int FROM gossip_datacenters WHERE answers_reads) AS owners
+        ARRAY(SELECT number::int FROM gossip_datacenters WHERE NOT own) AS owners
       FROM gossip_datacenters WHERE rows_from IS NOT NULL`,
     ([row]) =>
       row === undefined ? complete : { askedOwners: new Set(row.owners), rowsFrom: row.rowsFrom, isSparse: true }

@@ -25,9 +25,7 @@ const awaited = (context: GossipContext): Effect.Effect<string> =>
   Effect.map(askAll(context, SiteRequests.isKnown, {}), ({ answers, missing }) =>
     [
       ...answers.filter(({ answer }) => !answer.byAll).map(({ answer, datacenter }) =>
-        `${Topology.nameOf(context, datacenter)} (${
-          answer.unaware?.join(", ") ?? "a process"
-        } without the current topology)`
+        `${Topology.nameOf(context, datacenter)} (${answer.unaware.join(", ")} without the current topology)`
       ),
       ...missing.map(({ datacenter }) => `${Topology.nameOf(context, datacenter)} (no answer)`)
     ].sort().join(", "))

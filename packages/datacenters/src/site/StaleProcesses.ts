@@ -1,5 +1,4 @@
 /** Finds the processes of this datacenter that run without a datacenter of the topology, and must be restarted. */
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { operations } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -41,7 +40,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT name FROM readers, wanted WHERE datacenters <= number
           UNION (
             SELECT ${nameIn("holder")} FROM process_levels(), wanted
-            WHERE number > 0 AND level >= ${FeatureLevels.features.namedReaders}::int AND holder NOT LIKE 'rookery cli/%'
+            WHERE number > 0 AND holder NOT LIKE 'rookery cli/%'
             EXCEPT SELECT name FROM readers)
           ORDER BY name`,
         (rows) => rows.map(({ name }) => name)

@@ -71,8 +71,6 @@ export const TimelineShardLive = (runner: Needs, openChannel = EventChannels.mak
 
       const whenTrusted = onlyIf(runner.guard.trusted, untrusted)
       const whenReadable = onlyIf(runner.guard.mayRead, unreadable)
-      const delivering = <A>(deliver: () => A) =>
-        whenTrusted(Effect.try({ try: deliver, catch: (cause) => new Unavailable({ reason: String(cause) }) }))
 
       const options: PublicTimelineCache.CacheOptions = {
         page: publicTimelineStore.page,
@@ -89,7 +87,6 @@ export const TimelineShardLive = (runner: Needs, openChannel = EventChannels.mak
       const source = { shard: shard.shard, sessions: shard.sessions, bus, isOwned: () => sharding.hasShardId(shardId) }
 
       return TimelineShard.of({
-        Deliver: ({ payload }) => delivering(() => ShardWindows.deliverBatch(shard, payload.batch)),
         DeliverToRunner: ({ payload }) =>
           whenTrusted(Effect.mapBoth(RunnerDeliveries.receiveInSlices(runner, payload.batches), {
             onSuccess: (statuses) => ({ runner: runner.token, statuses }),

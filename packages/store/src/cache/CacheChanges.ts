@@ -23,8 +23,6 @@ export type Kind =
   | "token"
   /** The hash bucket of a username that has appeared or disappeared. */
   | "usernames"
-  /** Without a key: a username has changed. Only fronts of 0.10 need it, which then reload all posts. */
-  | "renamed"
   /** Without a key: an import has written a batch, whose rows are not logged. */
   | "imported"
   /** Without a key: anything may have changed. */

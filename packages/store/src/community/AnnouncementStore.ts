@@ -74,7 +74,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       reactions: sql<Reaction>`
         SELECT announcement, min(name) AS name, count(DISTINCT account)::int AS count FROM announcement_reactions
         GROUP BY announcement, ${bareName} ORDER BY min(created_at), 2`,
-      /** A dismissal counts for the text that was dismissed. One by a process of 0.10 has no hash, and counts for all. */
+      /** A dismissal counts for the text that was dismissed. One that 0.10 has stored has no hash, and counts for all. */
       actionsOf: (account: AccountId) => sql<ViewerAction>`
         SELECT announcement, name FROM announcement_reactions WHERE account = ${account}
         UNION ALL SELECT announcement, NULL FROM announcement_dismissals JOIN announcements a ON a.id = announcement

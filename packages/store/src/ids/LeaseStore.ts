@@ -90,7 +90,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     Effect.map(
       sql`
         WITH ${free(first, last)}, shared AS (
-          UPDATE machine_leases SET holder = ${sharedHolder}, marked_holder = ${sharedHolder},
+          UPDATE machine_leases SET holder = ${sharedHolder},
             expires_at = ${Number.MAX_SAFE_INTEGER}::bigint, high_water = greatest(high_water, 1)
           FROM free WHERE machine = free RETURNING machine
         )
@@ -121,7 +121,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             INSERT INTO lease_levels SELECT free, ${holder}, ${FeatureLevels.current}::smallint FROM free
             ON CONFLICT (machine) DO UPDATE SET holder = excluded.holder, level = excluded.level
           )
-          UPDATE machine_leases SET holder = ${holder}, marked_holder = ${holder},
+          UPDATE machine_leases SET holder = ${holder},
             expires_at = clock.now + ${leaseMillis}::bigint, start_above = greatest(high_water, water),
             high_water = greatest(clock.now + clock.lead, high_water, water) + ${aheadMillis}::bigint
           FROM free, above, ${clock} WHERE machine = free RETURNING ${returning}`,

@@ -40,8 +40,8 @@ interface Parent {
   readonly author: AccountId
   readonly id: PostId
   readonly conversation: PostId | null
-  /** As stored. A cell of 0.10 sends none. */
-  readonly visibility?: number | null
+  /** As stored. */
+  readonly visibility: number | null
 }
 
 export interface Found extends Parent {

@@ -18,7 +18,7 @@ export const isIn = (share: Share, id: string): string =>
   share === "own"
     ? `NOT is_remote(${id})`
     : `NOT (is_remote(${id}) AND ${isSparse}
-      AND home_of(${id}) = ANY(ARRAY(SELECT number FROM gossip_datacenters WHERE answers_reads)))`
+      AND home_of(${id}) = ANY(ARRAY(SELECT number FROM gossip_datacenters WHERE NOT own)))`
 
 /** Selects the people of other datacenters who like a post. They count only where each post is counted by its owner. */
 export const remoteLikers = (share: Share, post: string): string => `

@@ -16,7 +16,7 @@ export interface Levels {
 }
 
 /** How old the answers of `allHere` and `allEverywhere` may be. */
-export const freshMillis = 1_000
+const freshMillis = 1_000
 
 /** The condition that every running process of this datacenter has the feature, for a statement that depends on it. */
 export const allHereSql = (sql: SqlClient.SqlClient, feature: FeatureLevels.Feature): Statement.Fragment =>

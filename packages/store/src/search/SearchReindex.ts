@@ -12,7 +12,7 @@ import { textLocations } from "../archive/Reader.ts"
 import { int2s, int8s, texts } from "../db/Statement.ts"
 import { followSplitTag } from "./SearchRetag.ts"
 import { addReadings, replace, rowsOf } from "./SearchRows.ts"
-import { hasVariants, mergeVariants } from "./SearchVariants.ts"
+import { mergeVariants } from "./SearchVariants.ts"
 import { isCurrent, languageIn, vectorOfTerms } from "./SearchWords.ts"
 import * as Stemmers from "./Stemmers.ts"
 
@@ -30,7 +30,8 @@ interface Range {
 
 /** Condition: `reindexStep` has work. */
 export const hasBacklog = `(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM search_unstemmed)
-  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (SELECT FROM search_unseparated) OR ${hasVariants})`
+  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (SELECT FROM search_unseparated)
+  OR EXISTS (SELECT FROM search_variants))`
 
 /**
  * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns

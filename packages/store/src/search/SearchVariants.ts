@@ -4,7 +4,6 @@
  */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import * as Letters from "@rookery/domain/text/Letters"
 import { Effect } from "effect"
@@ -127,14 +126,10 @@ const steps = [
   { table: "post_search", id: "post_id", size: 500, convert: joinWords }
 ]
 
-/** Condition: there is work, and no process writes variants any more. */
-export const hasVariants = `(EXISTS (SELECT FROM search_variants)
-  AND processes_have_level(${FeatureLevels.features.letterVariants}))`
-
 /** Converts the next rows, the newest first. The caller holds the lock on `search_progress`. Returns false if none was left. */
 export const mergeVariants = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   const [at] = yield* sql<{ step: number; below: bigint }>`
-    SELECT step, below FROM search_variants WHERE ${sql.literal(hasVariants)} ORDER BY step LIMIT 1`
+    SELECT step, below FROM search_variants ORDER BY step LIMIT 1`
   if (at === undefined) return false
   const { convert, id, size, table } = steps[at.step]!
   const [last] = yield* sql<{ id: bigint }>`

@@ -11,7 +11,7 @@ import { catchUp, findAll, postAt } from "./SearchFixture.ts"
 const [arabic, persian, mixed] = ["\u0643تاب\u064a", "\u06a9تاب\u06cc", "\u06a9ت\u0640اب\u200c\u064a"]
 
 layer(Database.layer, { excludeTestServices: true })("variants of letters", (it) => {
-  it.effect("are merged in what 0.10 has stored, once it has stopped", () =>
+  it.effect("are merged in what 0.10 has stored", () =>
     Effect.gen(function*() {
       const [sql, search] = [yield* SqlClient.SqlClient, yield* SearchStore]
       const [ann, bob] = yield* Database.people(2)
@@ -47,22 +47,16 @@ layer(Database.layer, { excludeTestServices: true })("variants of letters", (it)
       yield* sql`CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector
         LANGUAGE sql IMMUTABLE AS $$ SELECT array_to_tsvector(ARRAY['=', '=' || display_name]) $$`
       yield* sql`UPDATE accounts SET display_name = ${persian} WHERE id = ${bob.id}`
-      const setLevel = (isReached: boolean) =>
-        sql.unsafe(`CREATE OR REPLACE FUNCTION processes_have_level(wanted integer) RETURNS boolean
-          LANGUAGE sql STABLE AS 'SELECT ${isReached}'`)
 
-      yield* setLevel(false)
       yield* Effect.andThen(sql`DROP TABLE search_variants`, sql.withTransaction(migration))
-      yield* catchUp
-      assert.deepStrictEqual(yield* search.accounts([arabic], 10), [bob.id])
       assert.deepStrictEqual(yield* sql`SELECT approved FROM trend_reviews WHERE key = ${arabic}`, [{
         approved: false
       }])
       assert.deepStrictEqual(yield* findAll(ann.id, arabic), ids.slice(0, 2), "the oldest post is not converted yet")
       for (const query of [persian, `#${persian}`]) assert.deepStrictEqual(yield* findAll(ann.id, query), ids)
 
-      yield* setLevel(true)
       yield* catchUp
+      assert.deepStrictEqual(yield* search.accounts([arabic], 10), [bob.id])
       for (const query of [arabic, persian, `#${arabic}`, `#${mixed}`, `"old ${arabic}"`]) {
         assert.deepStrictEqual(yield* findAll(ann.id, query), ids, query)
       }

@@ -29,8 +29,7 @@ const isGuided = (step: Step): step is Guided => step in guides
 interface State {
   readonly shown: boolean
   readonly membersOnly: boolean
-  /** Fronts before 0.10 do not send it. */
-  readonly command?: string
+  readonly command: string
   readonly done: Readonly<Record<Step, boolean>>
 }
 
@@ -43,7 +42,7 @@ const guideTo = (step: Guided, command: string): ReactNode => (
 )
 
 const Row = ({ state, step }: { readonly step: Step; readonly state: State }): ReactNode => {
-  const { command = "rookery", done: { [step]: isDone } } = state
+  const { command, done: { [step]: isDone } } = state
   const { checklist: texts } = useTexts("admin", admin)
   const content = (
     <>

@@ -18,17 +18,7 @@ import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { addOwnPost } from "../timelines/OwnPosts.ts"
 import * as Times from "../words/Times.ts"
 import type { Locale, Words } from "../words/Words.ts"
-import {
-  type Draft,
-  type DraftPicture,
-  type DraftPoll,
-  essenceOf,
-  fieldsOf,
-  focusText,
-  formatSent,
-  visibilities,
-  writtenText
-} from "./drafts/Draft.ts"
+import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import { keepsTime } from "./drafts/Schedule.ts"
 
 /** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
@@ -90,14 +80,7 @@ export const editScheduled = async (api: Api, draft: Draft, { replyTo }: Target,
   // The server refuses a near time even if it is the post's own, and the field for the time has no seconds.
   const sent = keepsTime(draft, Date.now()) ? { ...draft, scheduledAt: undefined } : draft
   const fields = { ...cleared, ...parametersOfNew(sent, replyTo) }
-  const saved = await api.v1.scheduledStatuses.$select(id).update(fields as never)
-  // During a rolling upgrade, a front of 0.10 takes only the time.
-  const { mediaAttachments, params } = saved
-  const { poll } = params as unknown as { readonly poll: DraftPoll | null }
-  const stored = { text: writtenText(params), warning: params.spoilerText, pictures: mediaAttachments, poll }
-  const isWider = visibilities.indexOf(params.visibility) < visibilities.indexOf(draft.visibility ?? "public")
-  if (isWider || essenceOf(stored) !== essenceOf(draft)) throw new Error("the server has kept the earlier content")
-  return saved
+  return api.v1.scheduledStatuses.$select(id).update(fields as never)
 }
 
 /** Saves a new version of a post. */

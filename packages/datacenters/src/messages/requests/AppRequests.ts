@@ -51,7 +51,7 @@ const found = {
   author: Account,
   id: Post,
   conversation: Schema.NullOr(Post),
-  visibility: Schema.optionalKey(Schema.NullOr(Schema.Int))
+  visibility: Schema.NullOr(Schema.Int)
 }
 
 export const findPosts = batch("find", Schema.String, {
@@ -86,7 +86,7 @@ const EarlierPost = Schema.Struct({
 
 export const posts = batch("posts", EarlierPost, written)
 
-/** A front of 0.10 would take these for `posts`, and drop their pictures. */
+/** The same as `posts`. Only 0.11 sends it. */
 export const postsWithPictures = batch("pictured-posts", EarlierPost, written)
 
 const partOfFile = (name: string) =>

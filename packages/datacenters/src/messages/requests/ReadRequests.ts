@@ -98,12 +98,16 @@ const Branches = Schema.Struct({ replies: ReplyList.Bytes, next: Schema.NullOr(P
 
 /**
  * Goes to the owner of the thread's first post, who has rows for all replies. Ancestors come oldest first.
- * `descendantsMax` and `descendants` mean nothing, but 0.10 refuses a message without them.
+ * `descendantsMax` and `descendants` mean nothing, but 0.11 refuses a message without them.
  */
 export const thread = runnerRead(
   "thread",
-  { post: Post, ancestorsMax: Limit, descendantsMax: Limit, branches: BranchQuery },
-  { ancestors: list(Post, postsMax), descendants: list(Post, postsMax), branches: Schema.optionalKey(Branches) }
+  { post: Post, ancestorsMax: Limit, descendantsMax: Schema.optionalKey(Limit), branches: BranchQuery },
+  {
+    ancestors: list(Post, postsMax),
+    descendants: Schema.optionalKey(list(Post, postsMax)),
+    branches: Schema.optionalKey(Branches)
+  }
 )
 
 export const people = runnerRead(

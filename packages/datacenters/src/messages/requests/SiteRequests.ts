@@ -93,6 +93,6 @@ export const isKnown = kind(
   {
     byAll: Schema.Boolean,
     /** The names of the processes that do not. */
-    unaware: Schema.optionalKey(Schema.Array(Schema.String))
+    unaware: Schema.Array(Schema.String)
   }
 )

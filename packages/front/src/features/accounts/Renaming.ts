@@ -2,19 +2,17 @@
 import * as Usernames from "@rookery/domain/accounts/Usernames"
 import type * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import { type AccountRow, type Rename, type RenameResult, usernameKey } from "@rookery/store/accounts/AccountStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, invalid, notFound, unavailable, withCode } from "../../http/Errors.ts"
+import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { usernameMax, usernameProblem } from "../signUp/SignUpRoutes.ts"
 
 export interface Needs extends Pick<Deps, "registry"> {
-  readonly levels: Pick<FeatureLevelStore["Service"], "allEverywhere">
   readonly settings: Pick<FrontSettings, "reservedUsernames">
 }
 
@@ -57,11 +55,6 @@ export const rename = Effect.fnUntraced(function*(
 ): Effect.fn.Return<void, ApiError | StoreError> {
   if (row.isGroup === true) return yield* Effect.fail(invalid("A group cannot be renamed"))
   yield* checkName(deps, row, wanted.username)
-  if (!(yield* deps.levels.allEverywhere("renames"))) {
-    return yield* Effect.fail(
-      withCode(unavailable("Accounts can be renamed once all processes are upgraded", 60), "upgrading")
-    )
-  }
   const result = yield* Effect.catchTag(
     deps.registry.renameAccount({ ...wanted, account: row.id }),
     "DatacenterUnreachable",

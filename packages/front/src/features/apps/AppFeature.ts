@@ -3,7 +3,6 @@ import { AppStore } from "@rookery/store/apps/AppStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -15,13 +14,12 @@ import * as SuspensionRoutes from "./moderation/SuspensionRoutes.ts"
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature, never, AppStore | IdSource | ModerationStore | FeatureLevelStore | SanctionStore> =>
+): Effect.Effect<Feature, never, AppStore | IdSource | ModerationStore | SanctionStore> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
       apps: yield* AppStore,
       ids: yield* IdSource,
-      levels: yield* FeatureLevelStore,
       sanctions: yield* SanctionStore,
       moderation: yield* ModerationStore
     }

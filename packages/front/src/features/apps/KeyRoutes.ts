@@ -79,8 +79,7 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
       summary: "Change where an app's new accounts go. Those that exist stay where they are",
       input: [decodeChange, decodeReason],
       fields: spreadField,
-      answer: AppJson.OwnApp,
-      errors: { 422: "A process of an earlier version runs" }
+      answer: AppJson.OwnApp
     },
     Effect.fnUntraced(function*(request, me) {
       const before = yield* appIn(deps, request)

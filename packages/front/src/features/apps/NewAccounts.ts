@@ -10,7 +10,7 @@ import { Effect, Semaphore } from "effect"
 import { randomBytes } from "node:crypto"
 import { orUnavailable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, invalid, unavailable, withCode } from "../../http/Errors.ts"
+import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
 import type { AppCells } from "../auth/Registry.ts"
 import * as Cells from "../signUp/Cells.ts"
 import { makeAccount, usernameProblem } from "../signUp/SignUpRoutes.ts"
@@ -57,15 +57,13 @@ export const requireChosenHere = (
 }
 
 /** Explains why a new id has got no cell. */
-const refusePlace = Effect.fnUntraced(function*(cells: AppCells, chosen: string | undefined) {
-  if (chosen === undefined) return yield* Effect.fail(Cells.noOpenCell)
-  if (!cells.names.includes(chosen)) return yield* refuse("Datacenter", `must be one of ${cells.names.join(", ")}`)
-  return yield* Effect.fail(
-    (yield* cells.canChoose)
-      ? unavailable(`The datacenter ${chosen} takes no new accounts at the moment, or cannot be reached`, 30)
-      : withCode(unavailable("A datacenter can be chosen once all processes are upgraded", 60), "upgrading")
+const refusePlace = (cells: AppCells, chosen: string | undefined): Effect.Effect<never, ApiError> => {
+  if (chosen === undefined) return Effect.fail(Cells.noOpenCell)
+  if (!cells.names.includes(chosen)) return refuse("Datacenter", `must be one of ${cells.names.join(", ")}`)
+  return Effect.fail(
+    unavailable(`The datacenter ${chosen} takes no new accounts at the moment, or cannot be reached`, 30)
   )
-})
+}
 
 /** Each creation asks other cells for its name, and those answer a limited number of concurrent requests. */
 const atOnceInCell = 16

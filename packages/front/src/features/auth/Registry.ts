@@ -77,8 +77,6 @@ export interface AppCells {
   /** The names of all datacenters, by their numbers. An app may choose any of them, also outside its site. */
   readonly names: ReadonlyArray<string>
   readonly ownerOf: (account: AccountId) => number | undefined
-  /** False while a process of the previous release runs. */
-  readonly canChoose: Effect.Effect<boolean, StoreError>
   /** Copies the newest links between apps' ids and accounts from a cell. Returns false if it does not answer. */
   readonly copyLinks: (cell: number) => Effect.Effect<boolean, StoreError>
   /** Returns the cell if it was found recently. */

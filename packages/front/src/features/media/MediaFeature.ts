@@ -3,7 +3,6 @@ import type { MediaId } from "@rookery/domain/ids/Ids"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/media/MediaStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -21,7 +20,7 @@ export interface Shared {
   readonly clipUpload: ClipUpload
 }
 
-type Stores = AttachmentStore | FeatureLevelStore | IdSource | MediaStore
+type Stores = AttachmentStore | IdSource | MediaStore
 
 export const make = (
   deps: Deps & FileFeature.Shared & VideoFeature.Shared
@@ -39,12 +38,11 @@ export const make = (
       const [item] = yield* deps.hydration.posts([found.archivedPost])
       return item?.rendered.post.media.some((one) => one.id === id) === true ? found : undefined
     })
-    const areAllLinksSigned = (yield* FeatureLevelStore).allEverywhere("signedPictures")
     return {
       listener: mediaAccess.listener!,
       routes: [
         ...MediaRoutes.routes(needs),
-        ...MediaFileRoutes.routes({ ...needs, areAllLinksSigned, findFile })
+        ...MediaFileRoutes.routes({ ...needs, findFile })
       ],
       shared
     }

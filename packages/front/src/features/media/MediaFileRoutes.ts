@@ -20,8 +20,6 @@ import * as MediaSchemas from "./MediaSchemas.ts"
 interface Needs extends Pick<Deps, "groups" | "settings"> {
   readonly mediaAccess: MediaAccess
   readonly objects: Pick<MediaStore["Service"], "get">
-  /** False while fronts of 0.10 give out unsigned URLs for the pictures of posts that are not open. */
-  readonly areAllLinksSigned: Effect.Effect<boolean, StoreError>
   /** Without it, no attached files are served. */
   readonly findFile?: (id: MediaId, request: Request) => Effect.Effect<FoundFile | undefined, ApiError | StoreError>
 }
@@ -83,9 +81,7 @@ const isSigned = ({ settings }: Needs, request: Request, key: string): boolean =
 
 const isAmong = (deps: Needs, request: Request, key: string, readers: Readers) => {
   if (typeof readers === "bigint") return GroupMedia.opens(deps, readers, request.fields)
-  return readers !== "linkHolders" || isSigned(deps, request, key)
-    ? Effect.succeed(true)
-    : Effect.map(deps.areAllLinksSigned, (areSigned) => !areSigned)
+  return Effect.succeed(readers !== "linkHolders" || isSigned(deps, request, key))
 }
 
 /** Returns the attached file with this key, if the request may load it. A group's ticket stands for a signature. */

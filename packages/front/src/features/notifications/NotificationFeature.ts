@@ -1,7 +1,6 @@
 /** Notifications, their groups, and the notification policy. */
 import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -16,7 +15,7 @@ export interface Shared {
   readonly unreadCounts: UnreadCounts.UnreadCounts
 }
 
-type Stores = FeatureLevelStore | NotificationPolicyStore | NotificationStore
+type Stores = NotificationPolicyStore | NotificationStore
 
 export const make = (
   deps: Deps

@@ -6,7 +6,6 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { kinds as allKinds, type NotificationKind, numberOf } from "@rookery/domain/notifications/Notification"
 import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 import { type NotificationFilter, NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Cache, Effect } from "effect"
 import type * as Invalidations from "../../cache/Invalidations.ts"
@@ -72,7 +71,7 @@ type Needs = Omit<UnreadCounting.Needs, "notifications"> & NotificationChanges.N
 
 export const make = Effect.fnUntraced(function*(
   deps: Needs
-): Effect.fn.Return<UnreadCounts, never, FeatureLevelStore | NotificationStore> {
+): Effect.fn.Return<UnreadCounts, never, NotificationStore> {
   const needs = { ...deps, notifications: yield* NotificationStore }
   const { accountMillis, viewerCacheBytes } = deps.settings.limits
   let serials = 0
@@ -125,18 +124,8 @@ export const make = Effect.fnUntraced(function*(
       return Cache.get(counting, { key, me: { id: me.id, no: me.no, shard: me.shard }, serial: entry!.serial })
     })
 
-  // Asking for the level costs statements, so the question ends with the upgrade.
-  const doAllAnnounce = (yield* FeatureLevelStore).allHere("announcedNotifications")
-  let isCaching = false
   return {
-    of: (me, query) => {
-      if (query.filter.from !== undefined) return uncached(me, query)
-      if (isCaching) return cached(me, query)
-      return Effect.flatMap(doAllAnnounce, (allDo) => {
-        isCaching = allDo
-        return allDo ? cached(me, query) : uncached(me, query)
-      })
-    },
+    of: (me, query) => query.filter.from === undefined ? cached(me, query) : uncached(me, query),
     outdate: (accounts) => NotificationChanges.outdate(deps, cache, accounts),
     listener: NotificationChanges.listener(cache)
   }

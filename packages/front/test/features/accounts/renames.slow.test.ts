@@ -4,7 +4,7 @@ import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"
-import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { type Client, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
 const setUp = Effect.fnUntraced(function*(client: Client) {
@@ -131,9 +131,4 @@ it.live("who may rename whom, and to what", () =>
     assert.strictEqual((yield* byApp(app.server.secret, "cook")).status, 200)
     const chosen = { token: app.server.secret, json: { external_id: "8", datacenter: "west" } }
     assert.include((yield* client.call("POST", Apps.accountsPath, chosen)).body.error, "only one")
-
-    // Another datacenter runs the previous release.
-    yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (1, 'west', false, '{}')`
-    yield* sql`INSERT INTO datacenter_levels VALUES (1, 6)`
-    yield* eventually(rename(cook, "cook"), ({ headers }) => headers.get("x-rookery-error") === "upgrading")
   })))

@@ -203,13 +203,10 @@ it.live("lets shared links trend after their review, lists their posts, and cred
       yield* eventually(sql`SELECT 1 FROM post_links WHERE post_id = ${BigInt(ids[1])}`, (rows) => rows.length === 0)
     }), options))
 
-it.live("tells other datacenters of public links and attribution domains", () =>
+it.live("tells other datacenters of attribution domains", () =>
   withDatacenters(({ all: [east, west] }) =>
     Effect.gen(function*() {
       const site = yield* startNews
-      // These datacenters have no gossip. Beside one that does not read references, links travel as rows.
-      yield* west!
-        .sql`INSERT INTO gossip_datacenters (number, name, own, homes, reads_references) VALUES (9, 'other', false, '{}', false)`
       const [ann, bob] = [yield* east!.client.signUp("ann"), yield* west!.client.signUp("bob")]
       const json = { attribution_domains: ["site.test"] }
       yield* east!.client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: ann.token, json })
@@ -217,6 +214,4 @@ it.live("tells other datacenters of public links and attribution domains", () =>
       yield* eventually(west!.sql`SELECT 1 FROM attributions`, (rows) => rows.length === 1)
       const { id } = yield* west!.client.post(bob, site.url("/other"))
       assert.strictEqual((yield* eventually(cardOf(west!.client, id, bob), Boolean)).authors[0].account.id, ann.id)
-      const links = east!.sql`SELECT post_id::text AS id, host FROM post_links`
-      assert.deepStrictEqual(yield* eventually(links, (rows) => rows.length > 0), [{ id, host: "site.test" }])
     }), options.settings))

@@ -3,9 +3,7 @@ import { assert, it } from "@effect/vitest"
 import * as Media from "@rookery/domain/media/Media"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
-import { SqlClient } from "effect/sql"
 import * as MediaLinks from "../../../src/features/membersOnly/MediaLinks.ts"
-import * as EarlierProcess from "../../fixtures/EarlierProcess.ts"
 import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import { added, fetched } from "../../fixtures/Pictures.ts"
 
@@ -87,29 +85,4 @@ it.live("an upload's links expire until its post is public, and again after a re
     const message = yield* client.post(ann, "For me", { visibility: "direct", media_ids: [media.id] })
     yield* needSignatures(client, linksIn(message))
     yield* needSignatures(client, linksIn(yield* client.ok("DELETE", `/api/v1/statuses/${message.id}`, ann)))
-  })))
-
-it.live("links without a signature work as long as a front of 0.10 gives them out", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const sql = yield* SqlClient.SqlClient
-    const ann = yield* client.signUp("ann")
-    const { id, url } = yield* added(client, ann)
-    yield* client.post(ann, "Mine", { visibility: "private", media_ids: [id] })
-    yield* EarlierProcess.start(sql, 6)
-    yield* eventually(answerAt(client, bare(url)), (answer) => answer === privately)
-    yield* EarlierProcess.stop(sql)
-    yield* eventually(answerAt(client, bare(url)), (answer) => answer === refused)
-  })))
-
-it.live("a datacenter that has never answered does not open links without a signature", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const sql = yield* SqlClient.SqlClient
-    const ann = yield* client.signUp("ann")
-    const { id, url } = yield* added(client, ann)
-    yield* client.post(ann, "Mine", { visibility: "private", media_ids: [id] })
-    yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (1, 'west', false, '{}')`
-    yield* sql`INSERT INTO datacenter_levels VALUES (1, 6)`
-    yield* eventually(answerAt(client, bare(url)), (answer) => answer === privately)
-    yield* sql`DELETE FROM datacenter_levels`
-    yield* eventually(answerAt(client, bare(url)), (answer) => answer === refused)
   })))

@@ -19,7 +19,7 @@ import { found, idIn, linkOf } from "../../RouteSteps.ts"
 import { serverPath } from "../AppAccess.ts"
 import * as AppModeration from "./AppModeration.ts"
 
-interface Needs extends ReportJson.Needs, AppModeration.Needs {
+interface Needs extends ReportJson.Needs {
   readonly apps: AppStore["Service"]
 }
 
@@ -100,7 +100,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     { summary: "Resolve such a report, also for the staff", input: decodeReason, answer: AppReport },
     Effect.fnUntraced(function*(request, app) {
       const { id } = yield* reportIn(deps, request, app)
-      const resolved = yield* deps.moderation.setResolved(id, true, yield* AppModeration.actOf(deps, request, app))
+      const resolved = yield* deps.moderation.setResolved(id, true, yield* AppModeration.actOf(request, app))
       return yield* answer(deps, app, yield* found(resolved))
     })
   )

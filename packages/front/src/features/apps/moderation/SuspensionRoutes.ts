@@ -17,7 +17,7 @@ import * as AppAccountRoutes from "../AppAccountRoutes.ts"
 import { notForStaff } from "../AppTokens.ts"
 import * as AppModeration from "./AppModeration.ts"
 
-interface Needs extends AppAccountRoutes.Needs, AppModeration.Needs {
+interface Needs extends AppAccountRoutes.Needs {
   readonly sanctions: SanctionStore["Service"]
 }
 
@@ -78,7 +78,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     Effect.fnUntraced(function*(request, app) {
       const row = yield* targetOf(deps, request, app)
       const terms = yield* SanctionInput.termsOf(yield* decode(request.fields))
-      const audit = yield* AppModeration.actOf(deps, request, app)
+      const audit = yield* AppModeration.actOf(request, app)
       yield* deps.sanctions.suspendForApp(row.id, terms, { ...audit, reason: audit.reason || terms.text })
       yield* AccountChanges.access(deps, row)
       return yield* answer(deps, app, row)
@@ -90,7 +90,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     { ...doc, summary: "Lift the app's suspension of an account. One by the staff stays", input: decodeReason },
     Effect.fnUntraced(function*(request, app) {
       const row = yield* targetOf(deps, request, app)
-      yield* deps.sanctions.lift(row.id, "suspend", yield* AppModeration.actOf(deps, request, app))
+      yield* deps.sanctions.lift(row.id, "suspend", yield* AppModeration.actOf(request, app))
       yield* AccountChanges.access(deps, row)
       return yield* answer(deps, app, row)
     })

@@ -45,7 +45,6 @@ export const routes = ({ groups, moderation, objects, settings }: Needs): Readon
     settings,
     objects,
     mediaAccess: { readersOf: () => Effect.succeed("anybody") },
-    areAllLinksSigned: Effect.succeed(true),
     findFile: (_, request) => fileOf(request)
   })
   const read = route("GET", EvidenceLinks.path, open, (request) =>
