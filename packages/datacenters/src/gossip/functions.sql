@@ -11,7 +11,8 @@ BEGIN
   IF problem IS NOT NULL THEN RAISE EXCEPTION '%', problem; END IF;
   is_known := (SELECT count(*) FROM gossip_datacenters WHERE homes = machines) = cardinality(names);
   PERFORM gossip_start(names, me, machines);
-  UPDATE gossip_datacenters SET reads_references = NULL, answers_reads = NULL WHERE own AND answers_reads;
+  -- 0.11 deletes the old posts of every datacenter that has answers_reads.
+  UPDATE gossip_datacenters SET answers_reads = NULL WHERE own AND answers_reads;
   IF former = coalesce((SELECT jsonb_agg(f ORDER BY datacenter) FROM former_machines f), '[]') AND (is_known OR former = '[]') THEN RETURN; END IF;
   DELETE FROM former_machines;
   FOR one IN INSERT INTO former_machines SELECT * FROM jsonb_populate_recordset(NULL::former_machines, former) RETURNING * LOOP

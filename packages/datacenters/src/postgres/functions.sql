@@ -55,11 +55,6 @@ BEGIN
   IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
     RETURN;
   END IF;
-  IF EXISTS (SELECT FROM groups WHERE account = e AND private)
-    AND NOT EXISTS (SELECT FROM gossip_datacenters WHERE number = home_of(f) AND answers_reads) THEN
-    PERFORM gossip_answered(f, e, :followVerdict.removed::smallint);
-    RETURN;
-  END IF;
   DELETE FROM group_invitations WHERE group_id = e AND account = f;
   invited := FOUND;
   SELECT CASE

@@ -14,7 +14,7 @@ RETURNS jsonb LANGUAGE sql STABLE AS $$
     'sensitive', sensitive, 'replyTo', reply_to::text, 'replyToAuthor', reply_to_author::text, 'repostOf', repost_of::text,
     'conversation', conversation::text, 'editedAt', coalesce(millis_of(edited_at), 0),
     'mentions', coalesce(jsonb_path_query_array(mentions, '$[*].id'), '[]'), 'tags', coalesce(tags, '[]'), 'pictures', pictures)
-    || CASE WHEN repost_of IS NULL AND gossip_has_references() THEN gossip_references(id, version, visibility) ELSE '{}' END
+    || CASE WHEN repost_of IS NULL THEN gossip_references(id, version, visibility) ELSE '{}' END
 $$;
 
 -- Returns a deletion as it is sent.
@@ -144,25 +144,18 @@ BEGIN
     (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
 END $$;
 
--- Whether announcements may have references. It is always true now, and stays while 0.10 calls it.
-CREATE FUNCTION gossip_has_references() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
-BEGIN
-  RETURN NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own AND reads_references IS NULL);
-END $$;
-
 -- Returns the group of a post, and the people whom it mentions in a private one, as they are sent.
 CREATE FUNCTION gossip_group(parts jsonb) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$
 BEGIN
   IF parts -> 'group' IS NULL THEN RETURN '{}'; END IF;
-  IF NOT gossip_has_references() THEN RETURN '{}'; END IF;
   RETURN jsonb_build_object('group', parts -> 'group',
     'groupMentions', jsonb_path_query_array(parts, '$.groupMentions[*].id'));
 END $$;
 
--- Returns the datacenters that get a post. Those of a private group go to all that know groups.
+-- Returns the datacenters that get a post. Those of a private group go to all others.
 CREATE FUNCTION gossip_recipients(visibility smallint, mentions jsonb, parts jsonb)
 RETURNS SETOF smallint LANGUAGE sql STABLE AS $$
   SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
   UNION ALL
-  SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own AND answers_reads
+  SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own
 $$;

@@ -10,7 +10,7 @@ BEGIN
   IF NOT is_remote(NEW.account) THEN RETURN NULL; END IF;
   INSERT INTO backfills (datacenter, author) SELECT number, NEW.account FROM gossip_datacenters
   WHERE (number = home_of(NEW.account) OR EXISTS (SELECT FROM groups WHERE account = NEW.account))
-    AND answers_reads AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL);
+    AND NOT own AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL);
   RETURN NULL;
 END $$;
 CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW
@@ -20,7 +20,7 @@ CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW
 CREATE FUNCTION backfill_tag() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO backfills (datacenter, tag) SELECT number, NEW.tag FROM gossip_datacenters
-  WHERE answers_reads AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
+  WHERE NOT own AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
     AND NOT EXISTS (SELECT FROM followed_tags f WHERE f.tag = NEW.tag AND f.id < NEW.id);
   RETURN NULL;
 END $$;
@@ -32,7 +32,7 @@ BEGIN
   IF NOT is_remote(NEW.account) THEN RETURN NULL; END IF;
   INSERT INTO backfills (datacenter, author) SELECT number, NEW.account FROM gossip_datacenters
   WHERE (number = home_of(NEW.account) OR EXISTS (SELECT FROM groups WHERE account = NEW.account))
-    AND answers_reads AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
+    AND NOT own AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
     AND NOT EXISTS (SELECT FROM authors WHERE account = NEW.account AND followers > 0)
     AND NOT EXISTS (SELECT FROM list_members m WHERE m.account = NEW.account AND m.id < NEW.id);
   RETURN NULL;

@@ -64,8 +64,6 @@ CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles 
   EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW
   EXECUTE FUNCTION cached_row_changed('account', 'id');
-CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW
-  WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON app_accounts FOR EACH ROW
   EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_counters AFTER UPDATE OF followers, followers_elsewhere ON authors FOR EACH ROW

@@ -5,7 +5,7 @@ export const datacenterTables: Tables = {
   gossip_datacenters: {
     purpose: "The topology, and what each datacenter stores and answers.",
     bound: "fixed",
-    technical: `number name own homes reads_references gets_all_counts answers_reads rows_from raised_at
+    technical: `number name own homes gets_all_counts answers_reads rows_from raised_at
       expired_to takes_accounts`
   },
   former_machines: {

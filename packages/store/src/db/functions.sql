@@ -91,7 +91,7 @@ END $$;
 
 -- The running processes, which are those that hold a machine number, with their feature levels.
 CREATE FUNCTION process_levels() RETURNS TABLE(holder text, level integer) LANGUAGE sql STABLE AS $$
-  SELECT m.holder, coalesce(l.level, CASE WHEN m.holder = m.marked_holder THEN 1 ELSE 0 END)
+  SELECT m.holder, coalesce(l.level, 0)
   FROM machine_leases m LEFT JOIN lease_levels l USING (machine, holder)
   WHERE m.holder <> 'shared' AND m.expires_at > millis_of(now())
 $$;
@@ -101,9 +101,8 @@ CREATE FUNCTION processes_have_level(wanted integer) RETURNS boolean LANGUAGE sq
   SELECT NOT EXISTS (SELECT FROM process_levels() WHERE level < wanted)
 $$;
 
--- Whether the quote or the link of a post also travels as a row of a replicated table.
+-- Whether the quote or the link of a post has travelled as a row of a replicated table. Its changes then do too.
 CREATE FUNCTION is_copied_by_table(of_table text, post bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  RETURN EXISTS (SELECT FROM gossip_datacenters WHERE NOT own AND reads_references IS NOT TRUE)
-    OR EXISTS (SELECT FROM replicated_rows WHERE table_name = of_table AND key = jsonb_build_object('post_id', post));
+  RETURN EXISTS (SELECT FROM replicated_rows WHERE table_name = of_table AND key = jsonb_build_object('post_id', post));
 END $$;

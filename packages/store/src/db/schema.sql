@@ -168,7 +168,6 @@ CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN 
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'id');
-CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
 CREATE TRIGGER cached_sender AFTER UPDATE OF disabled_at, gone, username ON accounts FOR EACH ROW WHEN ((old.disabled_at IS NULL) <> (new.disabled_at IS NULL) OR old.gone <> new.gone OR (old.username = ''::text) <> (new.username = ''::text)) EXECUTE FUNCTION cached_sender_changed('id');
 CREATE TRIGGER cached_sender_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_sender_changed('id');
 CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_username_changed();
@@ -860,7 +859,7 @@ CREATE UNLOGGED TABLE for_you_rankings (
 ALTER TABLE for_you_rankings ADD CONSTRAINT for_you_rankings_account_id_fkey FOREIGN KEY (account, id) REFERENCES for_you_lists(account, id) ON DELETE CASCADE;
 ALTER TABLE for_you_rankings ADD CONSTRAINT for_you_rankings_pkey PRIMARY KEY (account, id);
 
--- The posts that a person has seen in the ranked timeline, as releases up to 0.4 stored them.
+-- Empty. Processes of 0.11 still read it.
 CREATE TABLE for_you_seen (
   account bigint NOT NULL,
   post_ids bigint[] NOT NULL
@@ -914,7 +913,6 @@ CREATE TABLE gossip_datacenters (
   name text NOT NULL,
   own boolean NOT NULL,
   homes smallint[] NOT NULL,
-  reads_references boolean DEFAULT true,
   gets_all_counts boolean DEFAULT gossip_sends_counts() NOT NULL,
   answers_reads boolean DEFAULT true,
   rows_from bigint,
@@ -2022,7 +2020,7 @@ CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHE
 CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
 CREATE TRIGGER webhook_reply_policy AFTER UPDATE OF parts ON posts FOR EACH ROW WHEN ((old.parts -> 'replyPolicy'::text) IS DISTINCT FROM (new.parts -> 'replyPolicy'::text) AND new.deleted_at IS NULL AND NOT old.edited_at IS DISTINCT FROM new.edited_at) EXECUTE FUNCTION webhook_post_changed();
 
--- People who have turned presence off, for processes of 0.10.
+-- People who have turned presence off at a front of 0.11. Only such fronts read it.
 CREATE TABLE presence_hidden (
   account bigint NOT NULL
 );

@@ -103,7 +103,6 @@ const choicesOf = ({ languages, less, strangers }: ChoicesRow): Choices => ({
 const history = (sql: SqlClient.SqlClient, reader: AccountId) => sql<History>`
   SELECT (
       ARRAY(SELECT unnest(post_ids) FROM (SELECT post_ids FROM for_you_seen_parts WHERE account = ${reader} ORDER BY id DESC) p)
-        || (SELECT post_ids FROM for_you_seen WHERE account = ${reader})
     )[:${seenMax}::int] AS seen,
     ARRAY(SELECT post_id FROM likes WHERE account = ${reader} ORDER BY id DESC LIMIT ${likedMax}) AS liked`
 

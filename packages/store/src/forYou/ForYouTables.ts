@@ -40,7 +40,7 @@ export const forYouTables: Tables = {
     technical: "account id entries"
   },
   for_you_seen: {
-    purpose: "The posts that a person has seen in the ranked timeline, as releases up to 0.4 stored them.",
+    purpose: "Empty. Processes of 0.11 still read it.",
     bound: "perAccount",
     erasure: { deletedBy: "account" },
     technical: "account post_ids"

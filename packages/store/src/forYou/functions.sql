@@ -74,7 +74,6 @@ BEGIN
   WHERE account = reader AND id = (SELECT max(id) FROM for_you_seen_parts WHERE account = reader)
     AND cardinality(post_ids) < part_size;
   IF FOUND THEN RETURN; END IF;
-  DELETE FROM for_you_seen WHERE account = reader AND oldest > ALL(post_ids);
   DELETE FROM for_you_seen_parts WHERE account = reader AND (oldest > ALL(post_ids) OR id <= (
     SELECT id FROM for_you_seen_parts WHERE account = reader ORDER BY id DESC OFFSET most / part_size LIMIT 1));
   INSERT INTO for_you_seen_parts (account, post_ids) VALUES (reader, added);

@@ -19,7 +19,7 @@ export const notificationTables: Tables = {
     technical: ""
   },
   presence_hidden: {
-    purpose: "People who have turned presence off, for processes of 0.10.",
+    purpose: "People who have turned presence off at a front of 0.11. Only such fronts read it.",
     bound: "perAccount",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "account:shows_presence", move: "copied", download: "settings.json" }],

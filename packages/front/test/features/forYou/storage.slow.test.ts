@@ -36,9 +36,11 @@ it.live("For you continues a list whose ranking Postgres has lost, and reads the
 
       yield* sql`DELETE FROM for_you_seen_parts`
       const seen = ids(posts.slice(0, 2))
-      yield* sql`INSERT INTO for_you_seen VALUES (${BigInt(me.id)}, ${`{${seen.join()}}`}::text::bigint[])`
+      yield* sql`INSERT INTO for_you_seen_parts (account, post_ids) VALUES (${
+        BigInt(me.id)
+      }, ${`{${seen.join()}}`}::text::bigint[])`
       assert.sameMembers([...seen, ...ids((yield* firstPage(client, me)).body)], ids(posts))
-      assert.deepStrictEqual((yield* firstPage(client, me)).body, [], "seen posts count in both forms")
+      assert.deepStrictEqual((yield* firstPage(client, me)).body, [])
 
       const store = yield* ForYouStore.make
       const [reader, newest] = [AccountId.make(BigInt(bob.id)), BigInt(posts[7].id)]

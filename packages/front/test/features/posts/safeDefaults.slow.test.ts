@@ -32,9 +32,7 @@ it.live("presence is hidden until the member turns it on", () =>
     assert.deepStrictEqual(yield* state, [false, []])
     yield* ann.ok("PUT", "x/presence", { visible: true })
     assert.deepStrictEqual(yield* state, [true, [ann.id]])
-
-    // A front of 0.10 hides it in this way.
-    yield* (yield* SqlClient.SqlClient)`INSERT INTO presence_hidden VALUES (${BigInt(ann.id)})`
+    yield* ann.ok("PUT", "x/presence", { visible: false })
     assert.deepStrictEqual(yield* state, [false, []])
     yield* ann.ok("PUT", "x/presence", { visible: true })
     assert.deepStrictEqual(yield* state, [true, [ann.id]])

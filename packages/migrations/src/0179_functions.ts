@@ -16,6 +16,7 @@ const statements = [
   `DROP TRIGGER IF EXISTS cached_notifications ON app_messages`,
   `DROP TRIGGER IF EXISTS cached_notifications ON account_roles`,
   `DROP TRIGGER IF EXISTS tell_of_log_entry ON moderation_log`,
+  `DROP TRIGGER IF EXISTS cached_renamed ON accounts`,
   `DROP FUNCTION IF EXISTS tell_of_log_entry()`,
   `DROP FUNCTION IF EXISTS silences_group(bigint,bigint)`,
   `DROP FUNCTION IF EXISTS shows_staff_notification(bigint,smallint,bigint,bigint)`,
@@ -34,10 +35,45 @@ const statements = [
   `DROP FUNCTION IF EXISTS limited_verdict(bigint,bigint)`,
   `DROP FUNCTION IF EXISTS knows_newcomer(bigint,bigint)`,
   `DROP FUNCTION IF EXISTS hears(bigint,bigint)`,
+  `DROP FUNCTION IF EXISTS gossip_has_references()`,
   `DROP FUNCTION IF EXISTS gossip_answered(bigint,bigint,smallint)`,
   `DROP FUNCTION IF EXISTS end_group_event(bigint,integer,bigint)`,
   `DROP FUNCTION IF EXISTS crowd_allowance(bigint,boolean)`,
   `DROP FUNCTION IF EXISTS cached_hearer_changed()`,
+  `CREATE OR REPLACE FUNCTION backfill_author()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT is_remote(NEW.account) THEN RETURN NULL; END IF;
+  INSERT INTO backfills (datacenter, author) SELECT number, NEW.account FROM gossip_datacenters
+  WHERE (number = home_of(NEW.account) OR EXISTS (SELECT FROM groups WHERE account = NEW.account))
+    AND NOT own AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL);
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION backfill_listed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT is_remote(NEW.account) THEN RETURN NULL; END IF;
+  INSERT INTO backfills (datacenter, author) SELECT number, NEW.account FROM gossip_datacenters
+  WHERE (number = home_of(NEW.account) OR EXISTS (SELECT FROM groups WHERE account = NEW.account))
+    AND NOT own AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
+    AND NOT EXISTS (SELECT FROM authors WHERE account = NEW.account AND followers > 0)
+    AND NOT EXISTS (SELECT FROM list_members m WHERE m.account = NEW.account AND m.id < NEW.id);
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION backfill_tag()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO backfills (datacenter, tag) SELECT number, NEW.tag FROM gossip_datacenters
+  WHERE NOT own AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
+    AND NOT EXISTS (SELECT FROM followed_tags f WHERE f.tag = NEW.tag AND f.id < NEW.id);
+  RETURN NULL;
+END $function$`,
   `CREATE OR REPLACE FUNCTION cached_receiver_changed()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -105,6 +141,26 @@ AS $function$
         AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
   END $function$`,
+  `CREATE OR REPLACE FUNCTION for_you_mark_seen(reader bigint, marked bigint[], oldest bigint, most integer)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  part_size CONSTANT integer := 100;
+  added bigint[];
+BEGIN
+  added := ARRAY(
+    SELECT post FROM unnest(marked) post
+    WHERE post NOT IN (SELECT unnest(post_ids) FROM for_you_seen_parts WHERE account = reader));
+  IF added = '{}' THEN RETURN; END IF;
+  UPDATE for_you_seen_parts SET post_ids = added || post_ids
+  WHERE account = reader AND id = (SELECT max(id) FROM for_you_seen_parts WHERE account = reader)
+    AND cardinality(post_ids) < part_size;
+  IF FOUND THEN RETURN; END IF;
+  DELETE FROM for_you_seen_parts WHERE account = reader AND (oldest > ALL(post_ids) OR id <= (
+    SELECT id FROM for_you_seen_parts WHERE account = reader ORDER BY id DESC OFFSET most / part_size LIMIT 1));
+  INSERT INTO for_you_seen_parts (account, post_ids) VALUES (reader, added);
+END $function$`,
   `CREATE OR REPLACE FUNCTION gossip_answered(f bigint, e bigint, new_verdict smallint)
  RETURNS void
  LANGUAGE plpgsql
@@ -136,11 +192,6 @@ BEGIN
   IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
     RETURN;
   END IF;
-  IF EXISTS (SELECT FROM groups WHERE account = e AND private)
-    AND NOT EXISTS (SELECT FROM gossip_datacenters WHERE number = home_of(f) AND answers_reads) THEN
-    PERFORM gossip_answered(f, e, 3::smallint);
-    RETURN;
-  END IF;
   DELETE FROM group_invitations WHERE group_id = e AND account = f;
   invited := FOUND;
   SELECT CASE
@@ -150,6 +201,44 @@ BEGIN
       THEN 1 ELSE 2 END INTO new_verdict
   FROM accounts a WHERE a.id = e;
   PERFORM gossip_answered(f, e, coalesce(new_verdict, 3)::smallint);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_enable(names text[], me smallint, machines smallint[], former jsonb)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  problem text;
+  is_known boolean;
+  one former_machines;
+  owner text := format('(%L::smallint[])[((id >> 12) & 1023) + 1]', machines);
+BEGIN
+  LOCK TABLE gossip_datacenters IN SHARE ROW EXCLUSIVE MODE;
+  problem := topology_problem(me, machines, former);
+  IF problem IS NOT NULL THEN RAISE EXCEPTION '%', problem; END IF;
+  is_known := (SELECT count(*) FROM gossip_datacenters WHERE homes = machines) = cardinality(names);
+  PERFORM gossip_start(names, me, machines);
+  -- 0.11 deletes the old posts of every datacenter that has answers_reads.
+  UPDATE gossip_datacenters SET answers_reads = NULL WHERE own AND answers_reads;
+  IF former = coalesce((SELECT jsonb_agg(f ORDER BY datacenter) FROM former_machines f), '[]') AND (is_known OR former = '[]') THEN RETURN; END IF;
+  DELETE FROM former_machines;
+  FOR one IN INSERT INTO former_machines SELECT * FROM jsonb_populate_recordset(NULL::former_machines, former) RETURNING * LOOP
+    owner := format('CASE WHEN id < %s AND ((id >> 12) & 1023) BETWEEN %s AND %s THEN %s::smallint ELSE %s END',
+      id_at(one.until + 1, 0), one.first, one.last, one.datacenter, owner);
+  END LOOP;
+  EXECUTE format('CREATE OR REPLACE FUNCTION home_of(id bigint) RETURNS smallint LANGUAGE sql IMMUTABLE AS %L',
+    format('SELECT nullif(%s, -1)', owner));
+  EXECUTE format('CREATE OR REPLACE FUNCTION is_remote(id bigint) RETURNS boolean LANGUAGE sql IMMUTABLE AS %L',
+    format('SELECT %s <> %s', owner, me));
+END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_group(parts jsonb)
+ RETURNS jsonb
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF parts -> 'group' IS NULL THEN RETURN '{}'; END IF;
+  RETURN jsonb_build_object('group', parts -> 'group',
+    'groupMentions', jsonb_path_query_array(parts, '$.groupMentions[*].id'));
 END $function$`,
   `CREATE OR REPLACE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean)
  RETURNS void
@@ -175,6 +264,26 @@ BEGIN
     'followVersion', set_version), clock_timestamp());
   PERFORM gossip_tell_window(f, e, false);
 END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_post(id bigint, author bigint, version integer, visibility smallint, sensitive boolean, reply_to bigint, reply_to_author bigint, repost_of bigint, conversation bigint, edited_at timestamp with time zone, mentions jsonb, tags jsonb, pictures boolean)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT jsonb_build_object('id', id::text, 'author', author::text, 'version', version, 'visibility', visibility,
+    'sensitive', sensitive, 'replyTo', reply_to::text, 'replyToAuthor', reply_to_author::text, 'repostOf', repost_of::text,
+    'conversation', conversation::text, 'editedAt', coalesce(millis_of(edited_at), 0),
+    'mentions', coalesce(jsonb_path_query_array(mentions, '$[*].id'), '[]'), 'tags', coalesce(tags, '[]'), 'pictures', pictures)
+    || CASE WHEN repost_of IS NULL THEN gossip_references(id, version, visibility) ELSE '{}' END
+$function$`,
+  `CREATE OR REPLACE FUNCTION gossip_recipients(visibility smallint, mentions jsonb, parts jsonb)
+ RETURNS SETOF smallint
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
+  UNION ALL
+  SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own
+$function$`,
   `CREATE OR REPLACE FUNCTION gossip_settle(f bigint, e bigint)
  RETURNS integer
  LANGUAGE plpgsql
@@ -260,6 +369,14 @@ BEGIN
     AND NOT EXISTS (SELECT FROM blocks WHERE (account, target) IN ((receiver, other), (other, receiver)))
     AND NOT EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = other AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
+END $function$`,
+  `CREATE OR REPLACE FUNCTION is_copied_by_table(of_table text, post bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM replicated_rows WHERE table_name = of_table AND key = jsonb_build_object('post_id', post));
 END $function$`,
   `CREATE OR REPLACE FUNCTION knows_newcomer(receiver bigint, other bigint)
  RETURNS boolean
@@ -550,6 +667,15 @@ AS $function$
      END IF;
      RETURN NULL;
    END $function$`,
+  `CREATE OR REPLACE FUNCTION process_levels()
+ RETURNS TABLE(holder text, level integer)
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT m.holder, coalesce(l.level, 0)
+  FROM machine_leases m LEFT JOIN lease_levels l USING (machine, holder)
+  WHERE m.holder <> 'shared' AND m.expires_at > millis_of(now())
+$function$`,
   `CREATE OR REPLACE FUNCTION queue_webhooks(of_event text, is_private boolean, who bigint, object_id bigint)
  RETURNS void
  LANGUAGE plpgsql
