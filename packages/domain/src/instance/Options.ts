@@ -10,6 +10,8 @@ export interface Option<A> {
   /** Completes the sentence "It must be …". */
   readonly allowed: string
   readonly fallback: A
+  /** The words that the value, or each item of it, is chosen from. */
+  readonly values?: ReadonlyArray<string>
   /** Takes a JSON value or the text of a form. Undefined if the value is not allowed. */
   readonly read: (value: unknown) => A | undefined
 }
@@ -34,6 +36,7 @@ const oneOf = <A extends string>(values: ReadonlyArray<A>, fallback: A, doc: str
   doc: `${doc}: ${values.join(", ")}`,
   allowed: `one of ${values.join(", ")}`,
   fallback,
+  values,
   read: (value) => values.find((one) => one === value)
 })
 
@@ -64,6 +67,7 @@ const someOf = <A extends string>(values: ReadonlyArray<A>, doc: string): Option
   doc: `${doc}: any of ${values.join(", ")}`,
   allowed: `a list with any of ${values.join(", ")}`,
   fallback: values,
+  values,
   read: (value) => {
     const sent: Array<unknown> = (typeof value === "string" ? value.split(",") : [value].flat()).filter((one) =>
       one !== ""

@@ -1,4 +1,5 @@
 /** Describes the entities of InstanceJson.ts, and the server's settings. */
+import * as FileFormats from "@rookery/domain/files/FileFormats"
 import * as Options from "@rookery/domain/instance/Options"
 import { Schema } from "effect"
 import type { Reader } from "../../http/input/Input.ts"
@@ -46,7 +47,7 @@ const limits = () => ({
     supported_mime_types: list(Text),
     ...counts("image_size_limit", "image_matrix_limit", "description_limit"),
     ...counts("video_size_limit", "video_frame_rate_limit", "video_matrix_limit"),
-    file_kinds: about(list(Text), "The kinds of other files that posts can have: `pdf`, `office`, `text`, `zip`"),
+    file_kinds: about(list(oneOf(FileFormats.kinds)), "The kinds of other files that posts can have"),
     file_size_limit: about(Count, "In bytes; 0 if the server takes no such files")
   }),
   polls: object(counts("max_options", "max_characters_per_option", "min_expiration", "max_expiration"))
@@ -132,13 +133,13 @@ export const OAuthMetadata = entity("OAuthMetadata", "The metadata of the OAuth 
   )
 }))
 
-const byType: Readonly<Record<string, Shape>> = { boolean: Flag, number: Count, string: Text }
-
 /** An option has the type of its default. */
 const options = (wrap: (shape: Shape) => Shape) =>
   recordOf(Options.names, (name) => {
-    const { doc, fallback } = Options.definitions[name]
-    return about(wrap(Array.isArray(fallback) ? list(Text) : byType[typeof fallback] ?? Anything), doc)
+    const { doc, fallback, values } = Options.definitions[name]
+    const word = values === undefined ? Text : oneOf(values)
+    const byType: Readonly<Record<string, Shape>> = { boolean: Flag, number: Count, string: word, object: list(word) }
+    return about(wrap(byType[typeof fallback] ?? Anything), doc)
   }) as { readonly [Name in Options.Name]: Shape<Options.Options[Name]> }
 
 /** The options in a request. Their definitions check them, not a Schema. */

@@ -83,6 +83,6 @@ export const LogEntry = entity("LogEntry", "An action of the staff", () => ({
   ...each(["account_id", "post_id", "report_id"], orNull(Id)),
   by_app: about(orNull(Text), "The name of the app that has acted with its server key"),
   ...each(["by_username", "account_username"], about(orNull(Text), "Null if there is no such account any more")),
-  subject: orNull(Text),
+  subject: Text,
   reason: Text
 }))
