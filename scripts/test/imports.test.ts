@@ -37,6 +37,16 @@ describe("the import rules", () => {
   })
 
   it.each([
+    [`import type { Status } from "@rookery/client/Api"`, false],
+    [`import { type Status } from "@rookery/client/Api"`, true],
+    [`export * from "@rookery/client/Api"`, true],
+    [`await import("@rookery/client/Api")`, true],
+    [`import type { Client } from "@rookery/client/Client"`, true]
+  ])("let the web app take only the generated types from the client: %s", (text, refused) => {
+    assert.strictEqual(isRefused("packages/web/src/api/Api.ts", text), refused)
+  })
+
+  it.each([
     [`const a = request.fields["a"]`, true],
     [`const { a } = visit.request.fields`, true],
     [`const f = ({ fields }) => "a" in fields`, true],

@@ -56,7 +56,7 @@ const recheckPollMillis = 1_000
 /** Without this limit, a timer would overflow and fire at once. */
 const pauseMillisMax = 3_600_000
 
-const isStatus = (value: unknown): value is Status => Object.hasOwn(Object(value), "reblog")
+const isStatus = (value: unknown): value is Status => Object.hasOwn(Object(value), "reblog" satisfies keyof Status)
 
 const asError = (error: unknown): Error => error instanceof Error ? error : new Error(String(error))
 

@@ -5,6 +5,7 @@ import type { IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
 import { join } from "node:path"
 import { createServer, type Plugin, type ViteDevServer } from "vite"
+import type { Json } from "./api/Api.ts"
 import type { Assets, ReadPublic, RenderPage, WebPage } from "./server/Renderer.ts"
 
 const root = join(import.meta.dirname, "..")
@@ -21,10 +22,10 @@ const readerOf = (front: string): ReadPublic => async (address) => {
 
 const renderPage = async (vite: ViteDevServer, url: URL, front: string): Promise<WebPage | undefined> => {
   const read = readerOf(front)
-  const { description, title } = JSON.parse((await read("/api/v2/instance")).body) as Record<string, string>
+  const { description, title } = JSON.parse((await read("/api/v2/instance")).body) as Json<"GET", "/api/v2/instance">
   const { makeRenderer } = await vite.ssrLoadModule("/src/server.tsx")
   const render = (makeRenderer as (assets: Assets) => RenderPage)(assets)
-  const server = { title: title!, description: description!, publicUrl: url.origin }
+  const server = { title, description, publicUrl: url.origin }
   const page = await render(url.pathname, url.search.slice(1), server, read)
   if (page?.type.startsWith("text/html") !== true) return page
   // Only a build makes a script of `boot.ts` that needs no imports.

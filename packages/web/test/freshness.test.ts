@@ -21,7 +21,7 @@ import { parentsKey, setParents } from "../src/timelines/Parents.ts"
 import { waitingOf } from "../src/timelines/Waiting.ts"
 
 const seconds = (count) => vi.advanceTimersByTimeAsync(count * 1_000)
-const post = (id) => ({ id: String(id), account: { id: "1" }, visibility: "public", repliesCount: 0 })
+const post = (id) => ({ id: String(id), account: { id: "1" }, visibility: "public", repliesCount: 0, filtered: [] })
 const downFrom = (newest, length) => Array.from({ length }, (_, i) => newest - i)
 const idsOf = (items) => items.map(({ id }) => Number(id))
 
@@ -35,7 +35,7 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
   const answer = ({ pathname, searchParams }) => {
     if (pathname === "/api/v1/statuses") {
       const found = searchParams.getAll("id[]").map(Number).filter((id) => !server.hidden.includes(id))
-      return [found.map((id) => ({ ...post(id), filtered: server.filtered?.[id] }))]
+      return [found.map((id) => ({ ...post(id), filtered: server.filtered?.[id] ?? [] }))]
     }
     if (!pathname.endsWith("/home")) return [server.answers[pathname] ?? []]
     const page = server.home.filter((id) => id < Number(searchParams.get("max_id") ?? Infinity)).slice(0, 40)

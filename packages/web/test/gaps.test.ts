@@ -16,7 +16,7 @@ import { addNewestPage, showWaiting } from "../src/timelines/Waiting.ts"
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers().unstubAllGlobals())
 
-const post = (id, more = {}) => ({ id: String(id), content: "old", favourited: false, ...more })
+const post = (id, more = {}) => ({ id: String(id), content: "old", favourited: false, filtered: [], ...more })
 const downFrom = (newest, length) => Array.from({ length }, (_, i) => post(newest - i))
 const response = (data, headers = {}) => ({ data, headers: new Headers(headers) })
 

@@ -21,7 +21,14 @@ const degraded = { "x-rookery-degraded": "database" }
 const tag = { kind: "tag", tag: "birds" }
 const minutes = (count) => vi.advanceTimersByTimeAsync(count * 60_000)
 
-const post = (id, more = {}) => ({ id, account: { id: "1" }, visibility: "public", favouritesCount: 1, ...more })
+const post = (id, more = {}) => ({
+  id,
+  account: { id: "1" },
+  visibility: "public",
+  favouritesCount: 1,
+  filtered: [],
+  ...more
+})
 
 /** A visible tab with an open socket. `server.headers` go with each response, and `lines` has each change of the note. */
 const openTab = async () => {

@@ -36,12 +36,13 @@ export const checkSource = (
 ): Array<string> => {
   const place = placeOf(path)
   if (place === undefined) return []
-  const wrongImports = facts.imports.flatMap(({ line, text: specifier }) => {
+  const wrongImports = facts.imports.flatMap(({ isTypeOnly, line, text: specifier }) => {
     const file = fileOf(path, specifier)
     if (file === undefined) return []
-    const problem =
-      (specifier.startsWith(".") ? relativeProblem(place, placeOf(file)) : importProblem(place, specifier)) ??
-        (paths && targetProblem(specifier, file, paths))
+    const problem = (specifier.startsWith(".")
+      ? relativeProblem(place, placeOf(file))
+      : importProblem(place, specifier, isTypeOnly)) ??
+      (paths && targetProblem(specifier, file, paths))
     return problem === undefined ? [] : [`${path}:${line}: ${problem} (${specifier})`]
   })
   const reads = mayReadEnvironment(place) ? [] : facts.environmentReads

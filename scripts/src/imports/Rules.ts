@@ -87,6 +87,9 @@ const isImplementation = (specifier: string): boolean => {
 /** Programs and their helpers. All other packages take their settings as arguments. */
 const READS_ENVIRONMENT = new Set(["cluster", "config", "scripts", "test"])
 
+/** The web app has its types of the API from this file. Builds do not generate it, so only `import type` may name it. */
+const API_TYPES = "@rookery/client/Api"
+
 /** The package of a file, and the part of it. */
 export interface Place {
   readonly packageName: string
@@ -97,10 +100,11 @@ export interface Place {
 /**
  * Returns why `place` may not import `specifier`. Undefined if it may. {@link relativeProblem} checks relative paths.
  */
-export const importProblem = (place: Place, specifier: string): string | undefined => {
+export const importProblem = (place: Place, specifier: string, isTypeOnly = false): string | undefined => {
   const target = /^@rookery\/([^/]+)/.exec(specifier)?.[1]
   if (target === undefined || target === place.packageName) return undefined
   const from = place.isTest ? "test" : place.packageName
+  if (from === "web" && specifier === API_TYPES) return isTypeOnly ? undefined : "web may use only `import type` here"
   const allowed = PACKAGES[from]
   if (allowed === undefined) return `package ${from} has no rule`
   if (!allowed.includes(target)) return `${from} may not import ${target}`

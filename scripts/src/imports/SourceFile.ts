@@ -7,9 +7,14 @@ export interface Mention {
   readonly line: number
 }
 
+export interface Import extends Mention {
+  /** Whether the compiler removes the whole import. It keeps `import { type A }`. */
+  readonly isTypeOnly: boolean
+}
+
 export interface SourceFacts {
   /** All imports and re-exports: static, dynamic and type imports. */
-  readonly imports: ReadonlyArray<Mention>
+  readonly imports: ReadonlyArray<Import>
   /** All places that read the environment. */
   readonly environmentReads: ReadonlyArray<Mention>
   /** Finds identifiers with these names. Names of imported modules (`import * as name`) do not count. */
@@ -30,8 +35,12 @@ export const readFacts = (path: string, text: string): SourceFacts => {
   if (error !== undefined) throw new Error(`${path}: ${error.message}`)
   const lineOf = (offset: number) => text.slice(0, offset).split("\n").length
   const at = (found: Found): Mention => ({ text: found.text, line: lineOf(found.offset) })
+  const typeOnly = typeImportOffsets(parsed)
   return {
-    imports: [...staticImports(parsed), ...nestedImports(parsed)].map(at),
+    imports: [...staticImports(parsed), ...nestedImports(parsed)].map((found) => ({
+      ...at(found),
+      isTypeOnly: typeOnly.has(found.offset)
+    })),
     environmentReads: [...environmentImports(parsed), ...environmentMembers(parsed)].map(at),
     usesOf: (names) => identifiers(parsed, names).map(at)
   }
@@ -50,6 +59,13 @@ const staticImports = ({ module }: ParseResult): Array<Found> => [
     )
   )
 ]
+
+const typeImportOffsets = ({ program }: ParseResult): ReadonlySet<number> =>
+  new Set(
+    program.body.flatMap((node) =>
+      node.type === "ImportDeclaration" && node.importKind === "type" ? [node.source.start] : []
+    )
+  )
 
 /** `import("x")` as an expression and as a type. */
 const nestedImports = ({ program }: ParseResult): Array<Found> => {

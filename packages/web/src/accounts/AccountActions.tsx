@@ -109,7 +109,7 @@ const distanceItems = ({ account, change, post, relation, words }: Context): Rea
         run: () =>
           change(
             { followedBy: false },
-            async (target) => (await target.removeFromFollowers()) as unknown as Relationship,
+            (target) => target.removeFromFollowers(),
             () => say(texts.done.removed(name))
           )
       }]

@@ -1,45 +1,12 @@
 /** What waits for the staff. */
 import { useQuery, type UseQueryResult } from "@tanstack/react-query"
 import { useAdmin } from "../api/Admin.ts"
+import type { Entity } from "../api/Api.ts"
 import { useLocale } from "../words/Words.ts"
 
-export interface FailingJob {
-  readonly name: string
-  /** Null for a job that is overdue. */
-  readonly reason: string | null
-  readonly succeededAt: string | null
-}
+export type FailingJob = NonNullable<Waiting["failingJobs"]>[number]
 
-interface Problem {
-  readonly check: string
-  readonly kind: string
-  readonly subject: string
-  readonly text: string
-  readonly advice: string
-  readonly since: string
-}
-
-interface SignUpHold {
-  readonly active: boolean
-  readonly endsAt: string
-  /** Empty for all networks. */
-  readonly networks: ReadonlyArray<string>
-  readonly surgeBeganAt: string | null
-}
-
-export interface Waiting {
-  readonly reports: number
-  readonly applications: number
-  readonly appeals: number
-  readonly signUpHold?: SignUpHold
-  /** Only admins get these four. */
-  readonly problems?: ReadonlyArray<Problem>
-  readonly failingJobs?: ReadonlyArray<FailingJob>
-  readonly away?: ReadonlyArray<string>
-  readonly lastBackupAt?: string | null
-  /** Only the owner gets it. */
-  readonly shutOffWebhooks?: number
-}
+export type Waiting = Entity<"Overview">
 
 /** A new report arrives as a notification. Polling finds the rest, and the work of other moderators. */
 export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
@@ -47,7 +14,7 @@ export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
   const { code: language } = useLocale()
   return useQuery({
     queryKey: ["admin", "overview", language],
-    queryFn: async () => (await call("GET", "overview", { language })).data as Waiting,
+    queryFn: async () => (await call("GET", "overview", { language })).data,
     enabled,
     staleTime: 0,
     refetchInterval: 60_000,

@@ -1,80 +1,54 @@
-/**
- * Rookery's own routes for moderators and operators, which masto does not know. A running server describes them at
- * `/api/x`.
- */
-import type { Options } from "@rookery/domain/instance/Options"
-import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
+/** Calls routes by their path, mostly those for moderators and operators. Unlike masto, it can send `PATCH`. */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
-import { type mastodon, MastoHttpError } from "masto"
+import { MastoHttpError } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import { useMe } from "../auth/Accounts.ts"
-import type { Account, Post } from "./Api.ts"
+import type { Answer, Entity, Method, MethodOf, Result } from "./Api.ts"
 import { type Cursor, type Page, readPage } from "./Pages.ts"
 import { observe } from "./Requests.ts"
 
-export interface ModeratedAccount {
-  readonly id: string
-  readonly username: string
-  readonly email: string | null
-  readonly confirmed: boolean
-  readonly createdAt: string
-  readonly role: mastodon.v1.Role
-  readonly suspendedAt: string | null
-  readonly openReports: number
-  readonly account: Account
-}
+export type ModeratedAccount = Entity<"ModeratedAccount">
 
 /** A post as it was reported. Without kept content, it is the current post and has neither field. */
-export interface ReportedPost extends Post {
-  readonly sinceReport?: "deleted" | "edited" | null
-  readonly earlierVersions?: ReadonlyArray<
-    Pick<Post, "content" | "createdAt" | "mediaAttachments" | "poll" | "spoilerText">
-  >
-}
+export type ReportedPost = Entity<"ReportedStatus">
 
-export interface ModeratedReport extends Omit<mastodon.v1.Report, "targetAccount"> {
-  /** Who reported. Null if the account was deleted. */
-  readonly account: Account | null
-  readonly targetAccount: Account | null
-  readonly assignedAccount: Account | null
-  /** Whether a keyword rule made it. */
-  readonly automatic: boolean
-  readonly mayAct: boolean
-  readonly rules: ReadonlyArray<mastodon.v1.Rule>
-  readonly statuses: ReadonlyArray<ReportedPost>
-  readonly evidence: { readonly account: Account; readonly days: number; readonly erasedAt: string | null } | null
-}
+export type ModeratedReport = Entity<"ModeratedReport">
 
-export interface LogEntry {
-  readonly id: string
-  readonly at: string
-  /** Null for an operator at the terminal. */
-  readonly by: string | null
-  readonly action: ModerationAction
-  readonly accountId: string | null
-  /** Null for a deleted account. */
-  readonly byUsername?: string | null
-  readonly byApp?: string | null
-  readonly accountUsername?: string | null
-  readonly subject: string
-  readonly reportId: string | null
-  readonly reason: string
-}
+export type LogEntry = Entity<"LogEntry">
 
 const serializer = new SerializerNativeImpl()
 
+type FullPath<Path extends string> = Path extends `/${string}` ? Path : `/api/x/admin/${Path}`
+
+export type AdminResult<M extends Method, Path extends string> = Result<M, FullPath<Path>>
+
+export type AdminItem<Path extends string> = AdminResult<"GET", Path> extends
+  Array<infer Item extends { readonly id: string }> ? Item : never
+
+/** A path that is only known as a `string` may have any method. */
+type AdminMethod<Path extends string> = string extends Path ? Method : MethodOf<FullPath<Path>>
+
 /**
  * Calls a route below `/api/x/admin`, or at a path that begins with a slash. Throws masto's errors, like all other
- * calls.
+ * calls. Any path may be read, since the response of a wrong one is `unknown`.
  */
-export type CallAdmin = (
-  method: "DELETE" | "GET" | "PATCH" | "POST" | "PUT",
-  path: string,
+export type CallAdmin = <Path extends string, M extends AdminMethod<Path> | "GET">(
+  method: M,
+  path: Path,
   params?: object,
   signal?: AbortSignal
-) => Promise<{ readonly data: unknown; readonly headers: Headers }>
+) => Promise<Answer<AdminResult<M, Path>>>
 
-const send = async (token: string, ...[method, path, params = {}, signal]: Parameters<CallAdmin>) => {
+/** Sends a write whose response nobody reads. Resolves to whether the server accepted it. */
+export type SendChange = <Path extends string>(
+  method: AdminMethod<Path>,
+  path: Path,
+  params?: object
+) => Promise<boolean>
+
+export type AnyRequest = [method: Method, path: string, params?: object, signal?: AbortSignal]
+
+const send = async (token: string, ...[method, path, params = {}, signal]: AnyRequest) => {
   const isRead = method === "GET"
   const isForm = params instanceof FormData
   const query = isRead ? `?${serializer.serialize("querystring", params)}` : ""
@@ -87,7 +61,7 @@ const send = async (token: string, ...[method, path, params = {}, signal]: Param
   const data = serializer.deserialize<unknown>("json", await answer.text())
   if (!answer.ok) {
     throw new MastoHttpError(
-      { statusCode: answer.status, message: (data as { readonly error: string }).error },
+      { statusCode: answer.status, message: (data as Entity<"Error">).error },
       { cause: answer }
     )
   }
@@ -96,7 +70,7 @@ const send = async (token: string, ...[method, path, params = {}, signal]: Param
 
 const makeCall = (token: string): CallAdmin => (method, route, body, signal) => {
   const path = route.startsWith("/") ? route : `/api/x/admin/${route}`
-  return observe({ method, path, body }, send(token, method, path, body, signal))
+  return observe({ method, path, body }, send(token, method, path, body, signal)) as Promise<Answer<never>>
 }
 
 export const useAdmin = (): CallAdmin => makeCall(useMe()?.token ?? "")
@@ -108,62 +82,41 @@ export interface ReportFilter {
 }
 
 /** Makes a list that loads page by page. */
-export const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
+export const listQuery = <Path extends string>(call: CallAdmin, path: Path, filter: object) =>
   infiniteQueryOptions({
     queryKey: ["admin", path, filter],
-    queryFn: ({ pageParam }): Promise<Page<T>> =>
+    queryFn: ({ pageParam }): Promise<Page<AdminItem<Path>>> =>
       readPage(
-        (params) =>
-          call("GET", path, { ...filter, ...params }) as Promise<
-            { readonly data: Array<T>; readonly headers: Headers }
-          >,
+        (params) => call<string, "GET">("GET", path, { ...filter, ...params }) as Promise<Answer<Array<never>>>,
         pageParam
       ),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next
   })
 
-export const reportsQuery = (call: CallAdmin, filter: ReportFilter) =>
-  listQuery<ModeratedReport>(call, "reports", filter)
+export const reportsQuery = (call: CallAdmin, filter: ReportFilter) => listQuery(call, "reports", filter)
 
 export const logQuery = (call: CallAdmin, filter: { readonly accountId?: string } = {}) =>
-  listQuery<LogEntry>(call, "log", filter)
+  listQuery(call, "log", filter)
 
 export const reportQuery = (call: CallAdmin, id: string) =>
   queryOptions({
     queryKey: ["admin", "report", id],
-    queryFn: async () => (await call("GET", `reports/${id}`)).data as ModeratedReport
+    queryFn: async () => (await call("GET", `reports/${id}`)).data
   })
 
 export const moderatedAccountQuery = (call: CallAdmin, id: string) =>
   queryOptions({
     queryKey: ["admin", "account", id],
-    queryFn: async () => (await call("GET", `accounts/${id}`)).data as ModeratedAccount
+    queryFn: async () => (await call("GET", `accounts/${id}`)).data
   })
 
-export type ServerSetting = "contactEmail" | "description" | "title"
+export type ServerSetting = keyof ServerSettings["fixedBy"]
 
-/** masto renames the keys of a response in this way. */
-export type CamelCase<Name> = Name extends `${infer First}_${infer Rest}` ? `${First}${Capitalize<CamelCase<Rest>>}`
-  : Name
-
-type ReceivedOptions = { readonly [Name in keyof Options as CamelCase<Name>]: Options[Name] }
-
-export interface ServerSettings extends Readonly<Record<ServerSetting, string>>, ReceivedOptions {
-  /** The environment variable that sets a value, so that the owner cannot change it. */
-  readonly fixedBy: Readonly<Record<ServerSetting, string | null>>
-  /** Whether the environment forbids the modes of sign-up that admit strangers. */
-  readonly signUpLimited: boolean
-  /** Whether the environment sets who may read and who may join. */
-  readonly backendOnly: boolean
-  readonly sendsMail: boolean
-  /** Whether the environment sets the length of posts. */
-  readonly postCharactersFixed: boolean
-  readonly fileMegabytesMax: number
-}
+export type ServerSettings = Entity<"ServerSettings">
 
 export const serverSettingsQuery = (call: CallAdmin) =>
   queryOptions({
     queryKey: ["admin", "settings"],
-    queryFn: async () => (await call("GET", "settings")).data as ServerSettings
+    queryFn: async () => (await call("GET", "settings")).data
   })

@@ -1,105 +1,133 @@
 /**
- * The client API. Browsers call it over HTTP, the renderer on the server inside its process (`server/PublicApi.ts`).
+ * The types of the API, derived from those of the OpenAPI document, which `npm run check` generates. Browsers call the
+ * API over HTTP, the renderer on the server inside its process (`server/PublicApi.ts`).
  */
+import type { components, paths } from "@rookery/client/Api"
 import type { mastodon } from "masto"
-import type { Group, Member } from "../groups/Group.ts"
 
-/** A person to follow, and why. */
-export interface Suggestion {
-  readonly account: Account
-  readonly reason: "featured" | "friends" | "similar" | "tags" | "popular"
-  /** How many people whom the viewer follows also follow this one. `followedBy` has up to three of them. */
-  readonly count: number
-  readonly followedBy: ReadonlyArray<Account>
-}
+/** masto renames keys in this way. */
+export type CamelCase<Name> = Name extends `_${string}` | `${string}:${string}` ? Name
+  : Name extends `${infer First}_${infer Rest}` ? `${First}${Capitalize<CamelCase<Rest>>}`
+  : Name
 
-/** Why a post is in the home timeline, or why it is not. The server names more reasons for posts that are not there. */
-export interface Explanation {
-  readonly shown: boolean
-  readonly reason: "own" | "followed_account" | "followed_hashtag" | (string & {})
-  readonly hashtag: string | null
-  readonly feed?: string
-}
+/** JSON as masto's serializer hands it over. It also renames the keys of maps, such as `custom`. */
+export type Received<Json> = Json extends Array<infer Item> ? Array<Received<Item>>
+  : Json extends object ? { readonly [Name in keyof Json as CamelCase<Name>]: Received<Json[Name]> }
+  : Json
 
-type ReadHistory = (
-  params: { readonly accountIds: ReadonlyArray<string>; readonly limit: number }
-) => Promise<{ readonly headers: Headers; readonly data: Array<Post> }>
-
-interface Paged<T> {
-  readonly list: {
-    readonly $raw: (
-      params: { readonly limit: number }
-    ) => Promise<{ readonly headers: Headers; readonly data: Array<T> }>
-  }
-}
-
-/** A first post in a group, and what is below it. */
-export interface GroupThread {
-  readonly id: string
-  readonly status: Post
-  readonly replyIds: ReadonlyArray<string>
-  readonly latestReplies: ReadonlyArray<Post>
-  readonly truncated: boolean
-}
-
-/** A read that can also return the headers of its response. */
-interface Fetch<Params extends ReadonlyArray<unknown>, Data> {
-  (...params: Params): Promise<Data>
-  readonly $raw: (...params: Params) => Promise<{ readonly headers: Headers; readonly data: Data }>
-}
-
-interface GroupSearch {
-  readonly fetch: Fetch<[params: { readonly q: string; readonly offset: string; readonly limit: number }], Array<Group>>
-}
-
-interface GroupRoutes extends GroupSearch {
-  readonly mine: { readonly fetch: Fetch<[], Array<Group>> }
-  readonly permission: { readonly fetch: () => Promise<{ readonly allowed: boolean }> }
-  readonly $select: (id: string) => {
-    readonly fetch: () => Promise<Group>
-    readonly timeline: Paged<Post>
-    readonly threads: Paged<GroupThread>
-    readonly members: Paged<Member>
-  }
-}
-
-/** Rookery's additions under `/api/x`. masto calls them like all others, but has no types for them. */
-interface Additions {
-  readonly groups: GroupRoutes
-  readonly statuses: {
-    readonly $select: (id: string) => {
-      readonly reaction: { readonly update: (params: { readonly emoji: string }) => Promise<Post> }
-      readonly barriers: { readonly fetch: () => Promise<Readonly<Record<"quote" | "reply", boolean>>> }
-      readonly reactedBy: Paged<Account>
+/** Parameters as masto's serializer takes them. It adds the brackets of a list, and leaves out what is undefined. */
+type Sent<Json> = Json extends Array<infer Item> ? ReadonlyArray<Sent<Item>>
+  : Json extends Blob ? Json
+  : Json extends object ? {
+      readonly [Name in keyof Json as CamelCase<Name extends `${infer List}[]` ? List : Name>]:
+        | Sent<Json[Name]>
+        | (undefined extends Json[Name] ? undefined : never)
     }
-  }
-  readonly admin: { readonly groups: GroupSearch }
-  readonly conversations: {
-    readonly statuses: { readonly list: { readonly $raw: ReadHistory } }
-    readonly requests: Pick<mastodon.rest.Client["v1"]["notifications"]["requests"], "list">
-  }
-  readonly timelines: {
-    readonly home: {
-      readonly explain: { readonly fetch: (params: { readonly statusId: string }) => Promise<Explanation> }
-    }
-  }
-  readonly trends: { readonly community: mastodon.rest.Client["v1"]["trends"]["statuses"] }
-  readonly suggestions: { readonly fetch: (params: { readonly limit: number }) => Promise<ReadonlyArray<Suggestion>> }
-  readonly accounts: {
-    readonly $select: (
-      id: string
-    ) => { readonly path: { readonly fetch: (params: { readonly to: string }) => Promise<ReadonlyArray<Account>> } }
-  }
+  : Json
+
+export type Entity<Name extends keyof components["schemas"]> = Received<components["schemas"][Name]>
+
+/** A path with `{}` for each parameter. The document names a parameter, and a caller's template has any string. */
+type Pattern<Path> = Path extends `${infer First}/${infer Rest}` ? `${Pattern<First>}/${Pattern<Rest>}`
+  : string extends Path ? "{}"
+  : Path extends `{${string}}` ? "{}"
+  : Path & string
+
+type Paths = paths & components["pathItems"]
+
+type Routes = { [Path in keyof Paths as Pattern<Path>]: Paths[Path] }
+
+export type Method = "DELETE" | "GET" | "PATCH" | "POST" | "PUT"
+
+type Operation<M extends Method, Path> = Pattern<Path> extends infer Key extends keyof Routes
+  ? Routes[Key] extends Record<Lowercase<M>, infer Found> ? Found : never
+  : never
+
+/** The methods that a path has. An unknown path has none. */
+export type MethodOf<Path> = { [M in Method]: [Operation<M, Path>] extends [never] ? never : M }[Method]
+
+type Content<Message> = Message extends { content: infer Types } ? Types[keyof Types] : never
+
+type Success<O> = O extends { responses: infer All } ? Content<All[keyof All & (200 | 201 | 202)]> : never
+
+/** The body of a successful response, with the server's keys. Unknown if there is no such route. */
+export type Json<M extends Method, Path> = [Operation<M, Path>] extends [never] ? unknown : Success<Operation<M, Path>>
+
+/** The body of a successful response, with masto's keys. */
+export type Result<M extends Method, Path> = Received<Json<M, Path>>
+
+type Input<O> = O extends { parameters: { query?: infer Query }; requestBody?: infer Body }
+  ? [Content<Body> | NonNullable<Query>] extends [never] ? Record<string, never>
+  : Content<Body> | NonNullable<Query>
+  : never
+
+/** The query or the body of a request, with masto's keys. */
+export type Params<M extends Method, Path> = Sent<Input<Operation<M, Path>>>
+
+export interface Answer<Data> {
+  readonly headers: Headers
+  readonly data: Data
 }
 
-export type Api = mastodon.rest.Client & { readonly x: Additions }
-export type Account = mastodon.v1.Account
-export type Post = mastodon.v1.Status
-export type Relationship = mastodon.v1.Relationship
-export type Instance = mastodon.v2.Instance
-export type Picture = mastodon.v1.MediaAttachment
-export type Thread = mastodon.v1.Context
-export type SearchResults = mastodon.v2.Search
-export type List = mastodon.v1.List
-export type Conversation = mastodon.v1.Conversation & { readonly othersGone?: boolean }
-export type Filter = mastodon.v2.Filter
+type Arguments<P> = Record<string, never> extends P ? [params?: P, meta?: { readonly requestInit: RequestInit }]
+  : [params: P, meta?: { readonly requestInit: RequestInit }]
+
+interface Call<M extends Method, Path> {
+  (...request: Arguments<Params<M, Path>>): Promise<Result<M, Path>>
+  readonly $raw: (...request: Arguments<Params<M, Path>>) => Promise<Answer<Result<M, Path>>>
+}
+
+interface ListCall<Path> {
+  (...request: Arguments<Params<"GET", Path>>): mastodon.Paginator<Result<"GET", Path>>
+  readonly $raw: Call<"GET", Path>["$raw"]
+}
+
+interface Actions {
+  readonly fetch: "GET"
+  readonly list: "GET"
+  readonly create: "POST"
+  readonly update: "PUT"
+  readonly remove: "DELETE"
+}
+
+/** The method that masto sends when the last segment of a path is called, as in `.follow()`. */
+type MethodOfVerb<Name> = Name extends "lookup" | "verify_credentials" ? "GET"
+  : Name extends "update_credentials" ? "PATCH"
+  : "POST"
+
+type FirstSegment<Path> = Path extends `${infer First}/${string}` ? First : Path
+
+/** masto's proxy at the path `Base`. `Rest` has the paths below it. A property cannot have a hyphen, so it is selected. */
+type Proxy<Base extends string, Rest extends string> =
+  & {
+    readonly [Name in keyof Actions as Actions[Name] extends MethodOf<Base> ? Name : never]: Name extends "list"
+      ? ListCall<Base>
+      : Call<Actions[Name], Base>
+  }
+  & {
+    readonly [Name in FirstSegment<Rest> as Name extends "{}" | `${string}-${string}` ? "$select" : CamelCase<Name>]:
+      Name extends "{}" ? (id: string) => Child<Base, Rest, Name>
+        : Name extends `${string}-${string}` ? (name: Name) => Child<Base, Rest, Name>
+        : Child<Base, Rest, Name> & Verb<MethodOfVerb<Name>, `${Base}/${Name}`>
+  }
+
+type Below<Path, Base extends string> = Path extends `${Base}/${infer Rest}` ? Rest : never
+
+type Child<Base extends string, Rest, Name extends string> = Proxy<`${Base}/${Name}`, Below<Rest, Name>>
+
+type Verb<M extends Method, Path> = M extends MethodOf<Path> ? Call<M, Path> : unknown
+
+/** masto calls any path, so its client gets the types of our routes in place of Mastodon's. */
+export type Api = Proxy<"/api", Below<keyof Routes, "/api">>
+
+export type Account = Entity<"Account">
+export type Post = Entity<"Status">
+export type Relationship = Entity<"Relationship">
+export type Instance = Entity<"Instance">
+export type Picture = Entity<"MediaAttachment">
+export type Thread = Result<"GET", "/api/v1/statuses/{id}/context">
+export type SearchResults = Entity<"SearchResults">
+export type List = Entity<"List">
+export type Conversation = Entity<"Conversation">
+export type Filter = Entity<"Filter">
+export type Suggestion = Entity<"ExplainedSuggestion">

@@ -141,7 +141,7 @@ export const removeWhere = (queries: QueryClient, matches: Matches, name?: Timel
 const removed = { deleted: new Set<string>(), unavailable: new Set<string>() }
 const removedMax = 1_000
 
-export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean =>
+export const wasDeleted = (post: Pick<Post, "id"> & Partial<Post>): boolean =>
   Object.values(removed).some((ids) => ids.has(post.id) || ids.has(post.reblog?.id ?? ""))
 
 /** Lets hidden posts return, since a block or a ban may have ended. */
@@ -232,7 +232,7 @@ export const findPost = (queries: QueryClient, id: string): Post | undefined => 
 export const withLoadedPosts = (queries: QueryClient, data: unknown): unknown => {
   if (Array.isArray(data)) return data.map((item) => withLoadedPosts(queries, item))
   if (typeof data !== "object" || data === null) return data
-  const known = "favouritesCount" in data && findPost(queries, (data as Post).id)
+  const known = (data as Partial<Post>).favouritesCount !== undefined && findPost(queries, (data as Post).id)
   return known
     ? { ...data, ...known, filtered: (data as Post).filtered }
     : Object.fromEntries(Object.entries(data).map(([name, value]) => [name, withLoadedPosts(queries, value)]))

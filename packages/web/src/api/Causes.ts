@@ -1,5 +1,5 @@
 /** Takes writes and live events to `Reloading.ts`. They wait until its code has loaded, which a visitor never needs. */
-import type { mastodon } from "masto"
+import type { Conversation, Entity, Post } from "./Api.ts"
 
 /** A write that has ended. */
 export interface Write {
@@ -12,7 +12,24 @@ export interface Write {
 /** What `useLive.ts` has noticed about its connection. `EventChanges.ts` explains each. */
 export type Signal = "reconnected" | "gap ended" | "refused" | "new worker"
 
-export type Live = mastodon.streaming.Event | Signal
+export type Payloads = Record<"update" | "status.update", Post> & {
+  "status.reactions": Required<Pick<Post, "favouritesCount" | "reactions">> & { readonly statusId: string }
+  delete: string
+  notification: Entity<"Notification">
+  conversation: Conversation
+  "announcement.reaction": Pick<Entity<"Reaction">, "count" | "name"> & { readonly announcementId: string }
+}
+
+/** The events whose payload the app reads. */
+export type LiveEvent = {
+  [Name in keyof Payloads]: {
+    readonly event: Name
+    readonly stream: ReadonlyArray<string>
+    readonly payload: Payloads[Name]
+  }
+}[keyof Payloads]
+
+export type Live = LiveEvent | Signal
 
 type Cause = Write | Live
 

@@ -3,10 +3,9 @@
  * what one page learns must reach the others.
  */
 import { onlineManager, type QueryClient } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import { quotedIn } from "../quotes/Quoted.ts"
 import { withFresh } from "../reactions/Likes.ts"
-import type { Account, Post } from "./Api.ts"
+import type { Account, Entity, Post } from "./Api.ts"
 import { changePost } from "./Cache.ts"
 
 type Looks = Pick<Account, "avatar" | "avatarStatic" | "displayName" | "emojis" | "id">
@@ -21,8 +20,9 @@ const withLooks = (value: unknown, looks: Looks): unknown => {
     return items.every((item, i) => item === value[i]) ? value : items
   }
   if (!isRecord(value)) return value
-  if (value["id"] === looks.id && "avatar" in value) {
-    const isSame = value["displayName"] === looks.displayName && value["avatar"] === looks.avatar
+  const { avatar, displayName, id }: Partial<Looks> = value
+  if (id === looks.id && avatar !== undefined) {
+    const isSame = displayName === looks.displayName && avatar === looks.avatar
     return isSame ? value : { ...value, ...looks }
   }
   let result = value
@@ -85,12 +85,12 @@ export const showQuoted = (queries: QueryClient, post: Post): void => {
 }
 
 /** Copies the counts that a notification carries into all lists. */
-export const showNotified = (queries: QueryClient, { status, type }: mastodon.v1.Notification): void => {
+export const showNotified = (queries: QueryClient, { status, type }: Entity<"Notification">): void => {
   if ((type === "favourite" || type === "reblog") && status) {
     const count = type === "favourite" ? "favouritesCount" : "reblogsCount"
     // Events can overtake each other, and this one means that the count has grown.
     changePost(queries, status.id, (post) => ({ ...post, [count]: Math.max(post[count], status[count]) }), true)
-  } else if (type === "quote" || type === "quoted_update") {
+  } else if ((type === "quote" || type === "quoted_update") && status) {
     showQuoted(queries, status)
   }
 }

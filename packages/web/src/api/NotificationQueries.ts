@@ -21,7 +21,7 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
 }
 
 /** Without it, the server leaves out the kinds that Mastodon lacks. */
-const everyKind: object = { supportedTypes: kinds }
+const everyKind = { supportedTypes: kinds }
 
 /** Reads a page of groups, and keeps their posts, and those that they answer, where likes and edits find them. */
 export const readGroups = async (

@@ -1,25 +1,12 @@
 /** Rookery's own routes for one's account, which the Mastodon API does not have. */
+import type { ErrorBody } from "@rookery/client/Api"
 import { useMe } from "../auth/Accounts.ts"
+import type { Json, MethodOf } from "./Api.ts"
 import { observe } from "./Requests.ts"
 
-export interface Login {
-  readonly id: string
-  readonly app: { readonly name: string; readonly website: string | null }
-  /** The browser, such as `Firefox on Linux`. */
-  readonly device: string | null
-  readonly created_at: string
-  /** A day, such as `2026-12-31`. */
-  readonly last_used_on: string
-  readonly current: boolean
-}
+export type Login = Json<"GET", "/api/x/account/logins">[number]
 
-export interface OwnAccount {
-  readonly email: string | null
-  /** Whether the server can send a link to that address if the person forgets the password. */
-  readonly sends_mail: boolean
-}
-
-type Details = Readonly<Record<string, ReadonlyArray<{ readonly error: string }>>>
+type Details = NonNullable<ErrorBody["details"]>
 
 /** The server refused a request. */
 export class Refused extends Error {
@@ -29,7 +16,7 @@ export class Refused extends Error {
 
   constructor(
     status: number,
-    { details = {}, error }: { readonly error?: string; readonly details?: Details },
+    { details = {}, error }: Partial<ErrorBody>,
     cause?: Response
   ) {
     super(error ?? `the server answered ${status}`, { cause })
@@ -38,8 +25,13 @@ export class Refused extends Error {
   }
 }
 
+const accountRoute = "/api/x/account"
+
 /** Calls a route below `/api/x/account`, or another base. Throws `Refused`. */
-export type CallOwnAccount = <T>(method: "DELETE" | "GET" | "POST", path: string, body?: object) => Promise<T>
+export type CallOwnAccount<Base extends string = typeof accountRoute> = <
+  Path extends string,
+  M extends MethodOf<`${Base}${Path}`>
+>(method: M, path: Path, body?: object) => Promise<Json<M, `${Base}${Path}`>>
 
 const send = async (token: string, method: string, path: string, body?: object) => {
   const answer = await fetch(path, {
@@ -52,15 +44,18 @@ const send = async (token: string, method: string, path: string, body?: object) 
   })
   const data = await answer.json() as unknown
   if (!answer.ok) {
-    throw new Refused(answer.status, data as { readonly error?: string; readonly details?: Details }, answer)
+    throw new Refused(answer.status, data as Partial<ErrorBody>, answer)
   }
   return { data, headers: answer.headers }
 }
 
-export const useOwnAccount = (base = "/api/x/account"): CallOwnAccount => {
+export const useOwnAccount = <Base extends string = typeof accountRoute>(
+  base = accountRoute as Base
+): CallOwnAccount<Base> => {
   const token = useMe()?.token ?? ""
-  return async <T>(method: string, route: string, body?: object) => {
+  const call = async (method: string, route: string, body?: object): Promise<unknown> => {
     const path = base + route
-    return (await observe({ method, path }, send(token, method, path, body))).data as T
+    return (await observe({ method, path }, send(token, method, path, body))).data
   }
+  return call as CallOwnAccount<Base>
 }

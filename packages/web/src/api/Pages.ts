@@ -1,11 +1,12 @@
 /** Reads lists page by page. The `Link` header of a page says where the next one begins. */
 import { copyHeader } from "../offline/Health.ts"
 import { gap } from "../streaming/Gaps.ts"
+import type { Answer } from "./Api.ts"
 
 /** A method of the API that returns a list, in its `$raw` form. */
 type ReadList<T> = (
   params: { readonly limit: number }
-) => PromiseLike<{ readonly headers: Headers; readonly data: Array<T> }>
+) => PromiseLike<Answer<Array<T>>>
 
 /** Parameters that select a page, such as `max_id`. They come from the page before. */
 export type Cursor = Readonly<Record<string, string>>
@@ -21,11 +22,6 @@ export const partialOf = (headers: Headers): MayBePartial => headers.has(partial
 
 /** Without Postgres, a front answers from its caches, and does not know what the viewer has liked or voted for. */
 export const lacksViewerState = (headers: Headers): boolean => headers.get("x-rookery-degraded") === "database"
-
-interface Answer<T> {
-  readonly headers: Headers
-  readonly data: T
-}
 
 /** The least time before the first read that finds out whether Postgres is back. */
 const degradedSeconds = 5

@@ -4,9 +4,7 @@ import type { Account, Api } from "./Api.ts"
 import { unlessFalselyEmpty } from "./Pages.ts"
 
 const readFamiliar = async (api: Api, id: string): Promise<ReadonlyArray<Account>> => {
-  // masto's type has only the ids, but then the server would not find them.
-  const params = { id: [id] } as unknown as ReadonlyArray<string>
-  return (await api.v1.accounts.familiarFollowers.fetch(params))[0]?.accounts ?? []
+  return (await api.v1.accounts.familiarFollowers.fetch({ id: [id] }))[0]?.accounts ?? []
 }
 
 /** People whom the viewer follows, and who follow this account. */

@@ -4,7 +4,7 @@
  */
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import type { Order } from "../replies/Order.ts"
-import type { Api, Post, Thread } from "./Api.ts"
+import type { Api, Post, SearchResults, Thread } from "./Api.ts"
 import { isMissing } from "./Errors.ts"
 import {
   type Cursor,
@@ -32,13 +32,10 @@ const emptyIfMissing = (error: unknown): Page<Post> => {
   throw error
 }
 
-export interface WithWordForms {
-  /** The other forms of the searched words that the results have. */
-  readonly wordForms?: ReadonlyArray<string>
-}
+export type WithWordForms = Pick<SearchResults, "wordForms">
 
 /** Only a search with days sends the time zone, so that a zone that the server does not know fails no other search. */
-const searchOptions = (text: string): object => ({
+const searchOptions = (text: string) => ({
   wordForms: true,
   ...(/(?:before|after|during)[:\uff1a]/i.test(text) &&
     { timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone })
@@ -49,8 +46,8 @@ const readSearch = async (
   { groupId, text }: Extract<TimelineName, { readonly kind: "search" }>,
   cursor: Cursor | undefined
 ): Promise<Page<Post> & WithWordForms> => {
-  const place: object = groupId === undefined ? {} : { groupId }
-  let wordForms: ReadonlyArray<string> = []
+  const place = groupId === undefined ? {} : { groupId }
+  let wordForms: Array<string> = []
   const page = await readPage(async (params) => {
     const { data, headers } = await api.v2.search.list.$raw({
       q: text,
@@ -59,7 +56,7 @@ const readSearch = async (
       ...place,
       ...params
     })
-    wordForms = (data as WithWordForms).wordForms ?? []
+    wordForms = data.wordForms ?? []
     return { data: data.statuses, headers }
   }, cursor)
   return { ...page, wordForms }
@@ -132,14 +129,11 @@ export const postQuery = (api: Api, id: string) =>
 export const repliesPageSizes = { short: 60, usual: 200 }
 
 /** Which replies a page of a thread lacks. */
-interface Gaps {
-  readonly truncated?: true
-  readonly hasHiddenReplies?: true
-}
+type Gaps = Pick<Thread, "hasHiddenReplies" | "truncated">
 
 export const readThread = async (api: Api, id: string, pageSize: number, params: Cursor) => {
-  const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize, ...params } as never)
-  const thread: Thread & MayBePartial & Gaps = await readObject(Promise.resolve(answer))
+  const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize, ...params })
+  const thread: Thread & MayBePartial = await readObject(Promise.resolve(answer))
   return { ...thread, next: nextOf(answer.headers.get("link")) }
 }
 

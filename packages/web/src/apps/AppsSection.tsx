@@ -1,8 +1,8 @@
 /** The owner adds apps, and creates and revokes their keys. */
 import "../styles/apps.css"
-import type { KeyKind } from "@rookery/domain/apps/Apps"
 import { type ReactNode, useState } from "react"
 import { Split } from "../admin/Panel.tsx"
+import type { Entity } from "../api/Api.ts"
 import { Field, Form, useAdminList, useChange, useSayProblem } from "../community/admin/Editing.tsx"
 import { ask } from "../parts/Ask.tsx"
 import { openDialog } from "../parts/Dialogs.tsx"
@@ -16,20 +16,9 @@ import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { NewKey } from "./NewKey.tsx"
 
-interface Key {
-  readonly id: string
-  readonly kind: KeyKind
-  readonly scopes: ReadonlyArray<string>
-  readonly requestsPerMinute: number | null
-  readonly expiresAt: string | null
-}
+type Key = Entity<"AppKey">
 
-interface App {
-  readonly id: string
-  readonly name: string
-  readonly spreadAccounts: boolean
-  readonly keys: ReadonlyArray<Key>
-}
+type App = Entity<"App">
 
 interface EndProps {
   readonly path: string
@@ -84,7 +73,7 @@ const SpreadChoice = ({ app: { id, spreadAccounts } }: { readonly app: App }): R
 const AppWithKeys = ({ app }: { readonly app: App }): ReactNode => {
   const { id, keys, name } = app
   const texts = useTexts("admin", admin).apps
-  const path = `apps/${id}/keys`
+  const path = `apps/${id}/keys` as const
   const create = (): void => openDialog(texts.createKey, (close) => <NewKey path={path} close={close} />)
   return (
     <section className="own-app" aria-label={name}>
@@ -117,7 +106,7 @@ export default function AppsSection(): ReactNode {
         </section>
       }
     >
-      <Loaded query={useAdminList<App>("apps")}>
+      <Loaded query={useAdminList("apps")}>
         {(apps) =>
           apps.length === 0 ? <Empty title={texts.empty} /> : apps.map((app) => <AppWithKeys key={app.id} app={app} />)}
       </Loaded>

@@ -2,23 +2,23 @@
 import * as Apps from "@rookery/domain/apps/Apps"
 import { type ReactNode, useState } from "react"
 import { NewSecret } from "../admin/NewSecret.tsx"
+import type { Entity } from "../api/Api.ts"
 import { Field, Form, useChange } from "../community/admin/Editing.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { useLocale } from "../words/Words.ts"
 
-interface Made {
-  readonly id: string
-  readonly secret: string
-}
+type Made = Entity<"NewAppKey">
 
-export const NewKey = ({ close, path }: { readonly close: () => void; readonly path: string }): ReactNode => {
+export const NewKey = (
+  { close, path }: { readonly close: () => void; readonly path: `apps/${string}/keys` }
+): ReactNode => {
   const { code } = useLocale()
   const texts = useTexts("admin", admin).apps
   const change = useChange()
   const [made, setMade] = useState<Made>()
   const save = async (fields: FormData): Promise<void> =>
-    setMade((await change("POST", path, Object.fromEntries(fields))).data as Made)
+    setMade((await change("POST", path, Object.fromEntries(fields))).data)
   return made !== undefined ?
     <NewSecret keyId={made.id} secret={made.secret} close={close} /> :
     (

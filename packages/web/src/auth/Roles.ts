@@ -1,14 +1,14 @@
 /** What the role of an account allows. */
 import type { Role } from "@rookery/domain/accounts/Roles"
-import type { mastodon } from "masto"
+import type { Entity } from "../api/Api.ts"
 
-type Own = mastodon.v1.CredentialAccount | undefined
+type Own = Entity<"CredentialAccount"> | undefined
 
 /** Bits of Mastodon's permissions. The first includes all others. */
 const administrator = 0x1
 const manageReports = 0x10
 
-const hasAny = (own: Own, bits: number): boolean => own !== undefined && (own.role.permissions & bits) !== 0
+const hasAny = (own: Own, bits: number): boolean => own !== undefined && (Number(own.role.permissions) & bits) !== 0
 
 export const isModerator = (own: Own): boolean => hasAny(own, administrator | manageReports)
 

@@ -17,7 +17,6 @@ import { next, type Scene } from "./Scene.ts"
 import { SlowRoutes } from "./SlowRoutes.tsx"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 import { Verdict } from "./Verdict.tsx"
-import type { Cluster } from "./View.ts"
 
 interface Polled extends Scene {
   readonly waitMillis: number
@@ -36,7 +35,7 @@ const sceneQuery = (call: CallAdmin, cell: string | undefined) =>
       const { dataUpdatedAt, errorUpdatedAt } = client.getQueryState(queryKey)!
       const signal = AbortSignal.timeout(errorUpdatedAt > dataUpdatedAt ? retryMillisMax : requestMillisMax)
       const { data, headers } = await call("GET", "cluster", { cell }, signal)
-      const scene = next(client.getQueryData<Scene>(queryKey), data as Cluster, Date.now())
+      const scene = next(client.getQueryData<Scene>(queryKey), data, Date.now())
       return { ...scene, waitMillis: Interval.millisAfter(headers, scene.cluster.at) }
     },
     refetchInterval: ({ state }) => state.data?.waitMillis ?? Interval.millisMin,
@@ -97,7 +96,7 @@ const ChosenCell = ({ scene }: { readonly scene: Scene }): ReactNode => {
 /** The demo in one process has no shards that move, so it names the command for the demo on a cluster. */
 const Tour = (): ReactNode => {
   const texts = useClusterTexts()
-  const { demoTour } = (useQuery(instanceQuery(useApi())).data ?? {}) as { readonly demoTour?: string }
+  const demoTour = useQuery(instanceQuery(useApi())).data?.demoTour
   return demoTour !== undefined && (
     <p className="cluster-tour">
       {texts.tour} <code dir="ltr">{demoTour}</code>

@@ -123,7 +123,7 @@ export const PostWay = ({ cluster }: { readonly cluster: Cluster }): ReactNode =
     queryKey: ["cluster-way", asked, layoutOf(cluster)],
     queryFn: async (): Promise<Way | null> =>
       asked?.id === undefined ? null : call("GET", `cluster/posts/${asked.id}`).then(
-        ({ data }) => data as Way,
+        ({ data }) => data,
         (error: unknown) => {
           if (hasStatus(error, 404)) return null
           throw error
@@ -136,8 +136,7 @@ export const PostWay = ({ cluster }: { readonly cluster: Cluster }): ReactNode =
   })
   const newest = useMutation({
     networkMode: "always",
-    mutationFn: async () =>
-      ((await call("GET", "/api/v1/timelines/public", { limit: 1 })).data as Array<{ id: string }>)[0]?.id,
+    mutationFn: async () => (await call("GET", "/api/v1/timelines/public", { limit: 1 })).data[0]?.id,
     onSuccess: (id) => {
       if (id !== undefined) setTyped(id)
       ask(id)

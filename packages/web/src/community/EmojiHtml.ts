@@ -1,9 +1,9 @@
 /** Finds the server's custom emoji in texts, and puts their pictures into HTML. */
 import { split } from "@rookery/domain/community/CustomEmoji"
-import type { mastodon } from "masto"
+import type { Entity } from "../api/Api.ts"
 import { isServer } from "../Platform.ts"
 
-export type Emoji = Pick<mastodon.v1.CustomEmoji, "shortcode" | "staticUrl" | "url">
+export type Emoji = Pick<Entity<"CustomEmoji">, "shortcode" | "staticUrl" | "url">
 
 export const urlOf = ({ staticUrl, url }: Emoji): string =>
   isServer || document.documentElement.dataset["motion"] === "less" ||

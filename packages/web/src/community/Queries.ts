@@ -1,9 +1,8 @@
 /** What the server says about itself. */
 import { queryOptions } from "@tanstack/react-query"
-import type { mastodon } from "masto"
-import type { Api } from "../api/Api.ts"
+import type { Api, Entity } from "../api/Api.ts"
 
-export type Announcement = mastodon.v1.Announcement & { readonly read?: boolean }
+export type Announcement = Entity<"Announcement">
 
 export const aboutQuery = (api: Api) =>
   queryOptions({ queryKey: ["instance", "about"], queryFn: () => api.v1.instance.extendedDescription.fetch() })

@@ -10,9 +10,6 @@ import { useTexts } from "../words/Areas.ts"
 import { community } from "../words/en/community.ts"
 import { aboutQuery } from "./Queries.ts"
 
-/** masto's type lacks these. */
-type DocumentUrls = Instance["configuration"]["urls"] & Record<"privacyPolicy" | "termsOfService", string | null>
-
 /** The about text. The short description stands in while it loads, and for visitors of a members-only server. */
 export const AboutText = ({ description }: { readonly description: string }): ReactNode => {
   const { data } = useQuery({ ...aboutQuery(useApi()), enabled: !useIsShutOut() })
@@ -25,7 +22,7 @@ export const RulesAndPolicies = (
   { instance: { configuration, rules } }: { readonly instance: Instance }
 ): ReactNode => {
   const texts = useTexts("community", community)
-  const { privacyPolicy, termsOfService } = configuration.urls as DocumentUrls
+  const { privacyPolicy, termsOfService } = configuration.urls
   return (
     <>
       {rules.length > 0 && (

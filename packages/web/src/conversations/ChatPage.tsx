@@ -54,8 +54,8 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
   const markedBacklog = useRef(new Set<string>())
   useReadLines()
   const mark = useEffectEvent(() => {
-    const shown = threads.filter(({ lastStatus }) => ids.has(lastStatus!.id))
-    const backlog = threads.filter(({ id, lastStatus }) => !ids.has(lastStatus!.id) && !markedBacklog.current.has(id))
+    const shown = threads.filter(({ lastStatus }) => ids.has(lastStatus.id))
+    const backlog = threads.filter(({ id, lastStatus }) => !ids.has(lastStatus.id) && !markedBacklog.current.has(id))
       .slice(0, backlogMax - markedBacklog.current.size)
     if (shown.length + backlog.length === 0) return
     for (const { id } of backlog) markedBacklog.current.add(id)

@@ -8,10 +8,8 @@ import { chatsOf } from "./Chats.ts"
 /** A badge counts up to 99. */
 const unreadConversationsMax = 100
 
-const onlyUnread: object = { onlyUnread: true }
-
 export const readUnreadConversations = async (api: Api): Promise<ReadonlyArray<Conversation>> =>
-  await api.v1.conversations.list({ limit: unreadConversationsMax, ...onlyUnread })
+  await api.v1.conversations.list({ limit: unreadConversationsMax, onlyUnread: true })
 
 /** Its key is below that of `conversationsQuery`, so that it loads again with the list. */
 const unreadConversationsQuery = (api: Api) =>

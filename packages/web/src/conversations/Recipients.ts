@@ -6,13 +6,13 @@
 import * as Tails from "@rookery/domain/formatting/Tails"
 import * as PostParts from "@rookery/domain/text/TextTokens"
 import { MastoHttpError } from "masto"
-import type { Account, Api } from "../api/Api.ts"
+import type { Account, Api, Entity } from "../api/Api.ts"
 import { unlessMissing } from "../api/Errors.ts"
 
 /** Returns the people for whom the server has refused a post. Undefined for any other error. */
 export const unexpectedOf = (error: unknown): ReadonlyArray<Account> | undefined =>
   error instanceof MastoHttpError && error.statusCode === 422
-    ? error.additionalProperties?.["unexpectedAccounts"] as ReadonlyArray<Account> | undefined
+    ? error.additionalProperties?.["unexpectedAccounts"] as Entity<"InvalidStatus">["unexpectedAccounts"]
     : undefined
 
 /**

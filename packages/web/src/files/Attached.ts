@@ -3,19 +3,9 @@ import { isolated } from "@rookery/domain/words/Languages"
 import type { Picture } from "../api/Api.ts"
 import { directionOf } from "../posts/Direction.ts"
 
-export interface AttachedFile {
-  readonly name: string
-  /** In bytes. */
-  readonly size: number
-  /** The usual ending for its content. */
-  readonly format: string
-}
+export type AttachedFile = Pick<NonNullable<Picture["file"]>, "format" | "name" | "size">
 
-/** The types of the client do not have it. */
-export const fileOf = (attachment: Picture): AttachedFile | undefined =>
-  (attachment as { readonly file?: AttachedFile }).file
-
-export const isFile = (attachment: Picture): boolean => fileOf(attachment) !== undefined
+export const isFile = (attachment: Picture): boolean => attachment.file !== undefined
 
 /** Such as "PDF · 1.2 MB". */
 export const factsOf = ({ format, size }: AttachedFile, locale: string): string => {

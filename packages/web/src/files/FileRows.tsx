@@ -4,13 +4,13 @@ import type { ReactNode } from "react"
 import type { Picture } from "../api/Api.ts"
 import { Drawing } from "../parts/Icon.tsx"
 import { useLocale } from "../words/Words.ts"
-import { factsOf, fileOf, isFile } from "./Attached.ts"
+import { factsOf, isFile } from "./Attached.ts"
 
 /** Leaves out the attachments that are no files. */
 export const FileRows = ({ attachments }: { readonly attachments: ReadonlyArray<Picture> }): ReactNode => {
   const { code, words } = useLocale()
   return attachments.filter(isFile).map((one) => {
-    const file = fileOf(one)!
+    const file = one.file!
     return (
       <a key={one.id} className="file-row" href={one.url ?? ""} download>
         <Drawing svg={download} />

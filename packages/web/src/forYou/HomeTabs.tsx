@@ -5,10 +5,9 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useWords } from "../words/Words.ts"
 
-/** masto's type of the instance lacks this field of ours. */
 export const useIsOff = (): boolean => {
   const { data: instance } = useQuery(instanceQuery(useApi()))
-  return instance !== undefined && !("forYou" in instance && instance.forYou === true)
+  return instance !== undefined && !instance.forYou
 }
 
 export const HomeTabs = ({ current }: { readonly current: "/" | "/for-you" }): ReactNode => {

@@ -1,53 +1,15 @@
 /** The routes of "For you". */
-import type { Source } from "@rookery/domain/forYou/Score"
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
-import type { Account, Api, Post } from "../api/Api.ts"
+import type { Api, Entity, Post } from "../api/Api.ts"
 import { type Cursor, type Page, readPage } from "../api/Pages.ts"
 
-export interface Reason {
-  readonly source: Source | "common_list"
-  /** The post comes after the end of the new ones. */
-  readonly earlier?: true
-  readonly hashtag?: string
-  readonly action?: "like" | "repost" | "reply"
-  readonly account?: Pick<Account, "displayName" | "username"> & Partial<Pick<Account, "emojis">>
-}
+export type Reason = Entity<"RankedStatus">["forYou"]
 
-export interface Controls {
-  readonly strangers: number
-  readonly languages: ReadonlyArray<string>
-  readonly showLess: ReadonlyArray<string>
-}
-
-interface Explanation {
-  readonly score: number | null
-  readonly sources: ReadonlyArray<Reason & { readonly value: number; readonly weight: number }>
-}
-
-type OfPost<Answer> = (params: { readonly statusId?: string }) => Promise<Answer>
-
-interface Routes {
-  readonly list: {
-    readonly $raw: (params: object) => Promise<{ headers: Headers; data: Array<Post & { readonly forYou: Reason }> }>
-  }
-  readonly seen: {
-    readonly create: (
-      params: { readonly statusIds: ReadonlyArray<string> },
-      meta: { readonly requestInit: RequestInit }
-    ) => Promise<unknown>
-  }
-  readonly explain: { readonly fetch: OfPost<Explanation> }
-  readonly showLess: { readonly create: OfPost<Controls>; readonly remove: OfPost<Controls> }
-  readonly controls: {
-    readonly fetch: () => Promise<Controls>
-    readonly update: (change: Partial<Controls>) => Promise<Controls>
-  }
-}
+export type Controls = Entity<"ForYouControls">
 
 /** As a property, masto would write the name with an underscore. */
-export const routesOf = (api: Api): Routes =>
-  (api.x.timelines as unknown as { readonly $select: (name: string) => Routes }).$select("for-you")
+export const routesOf = (api: Api) => api.x.timelines.$select("for-you")
 
 /** The reasons stand beside the posts, since a like or an edit replaces a post. */
 export interface RankedPage extends Page<Post> {

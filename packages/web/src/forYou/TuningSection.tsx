@@ -1,11 +1,11 @@
 /** How well "For you" ranks on this server, and the weights that it uses. */
 import "../styles/forYou.css"
-import type { Source } from "@rookery/domain/forYou/Score"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import { Table } from "../admin/Table.tsx"
 import { useAdmin } from "../api/Admin.ts"
+import type { Entity } from "../api/Api.ts"
 import { isOwner } from "../auth/Roles.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
@@ -15,14 +15,7 @@ import { useTexts } from "../words/Areas.ts"
 import { forYou } from "../words/en/forYou.ts"
 import { useLocale } from "../words/Words.ts"
 
-interface Tuning {
-  readonly trials: number
-  readonly hitRate: number | null
-  readonly popularityHitRate: number | null
-  readonly weights: ReadonlyArray<
-    { readonly source: Source; readonly weight: number; readonly origin: keyof typeof forYou.tuning.origins }
-  >
-}
+type Tuning = Entity<"ForYouTuning">
 
 const Figures = ({ hitRate, popularityHitRate, trials, weights }: Tuning): ReactNode => {
   const { code } = useLocale()
@@ -89,7 +82,7 @@ export default function TuningSection(): ReactNode {
   const call = useAdmin()
   const query = useQuery({
     queryKey: ["admin", "for_you"],
-    queryFn: async () => (await call("GET", "for_you")).data as Tuning
+    queryFn: async () => (await call("GET", "for_you")).data
   })
   const { data: own } = useOwnAccount()
   return (

@@ -34,9 +34,8 @@ export const useSuggestions = () => {
   const query = suggestionsQuery(api, listLength)
   const dismiss = (id: string): void => {
     queries.setQueryData(query.queryKey, (all) => all?.filter(({ account }) => account.id !== id))
-    // masto's type asks for a parameter that does not exist. If this fails, the person appears again with the next
-    // suggestions.
-    api.v1.suggestions.$select(id).remove(undefined as unknown as string).catch(() => {})
+    // If this fails, the person appears again with the next suggestions.
+    api.v1.suggestions.$select(id).remove().catch(() => {})
   }
   return { ...useQuery(query), dismiss }
 }

@@ -26,8 +26,7 @@ export const Choices = ({ id }: { readonly id: string }): ReactNode => {
   const membership = useQuery({ ...query, enabled: false }).data?.membership
   if (!membership) return null
   const choose = (choice: Partial<Pick<Membership, "home" | "notify">>): void => {
-    const send = async (): Promise<Group> =>
-      (await call("PATCH", `${groupsRoute}/${id}/membership`, choice)).data as Group
+    const send = async (): Promise<Group> => (await call("PATCH", `${groupsRoute}/${id}/membership`, choice)).data
     saveQuery(queries, query.queryKey, { membership: { ...membership, ...choice } }, send).then(() => {
       if (choice.home === true) catchUpWithFollow(api, queries)
       if (choice.home === false) removeWhere(queries, (post) => groupOf(post)?.id === id, home)

@@ -15,7 +15,11 @@ export const directoryQuery = (api: Api, q: string, isForStaff = false) =>
     queryKey: ["groups", "directory", q, isForStaff],
     queryFn: async ({ pageParam: offset }): Promise<Page<Group>> => {
       const { groups } = isForStaff ? api.x.admin : api.x
-      const page = await readPage((params) => groups.fetch.$raw({ q, offset, ...params }), undefined, pageSize)
+      const page = await readPage(
+        (params) => groups.fetch.$raw({ q, offset: Number(offset), ...params }),
+        undefined,
+        pageSize
+      )
       const isLast = page.items.length < pageSize
       return { ...page, next: isLast ? undefined : { offset: String(Number(offset) + pageSize) } }
     },

@@ -1,45 +1,21 @@
 /** Groups as the API has them, and their addresses in the app. */
-import type { GroupRole, GroupVisibility, Joining, Posting } from "@rookery/domain/groups/Groups"
-import type { mastodon } from "masto"
+import type { Entity, Post } from "../api/Api.ts"
 
-export interface Membership {
-  readonly state: "banned" | "invited" | "member" | "none" | "requested"
-  readonly role: GroupRole | null
-  readonly standIn?: boolean
-  readonly home: boolean
-  readonly notify: boolean
-  readonly unreadCount: number
-  readonly lastReadId: string | null
-  /** The newest post or reply. */
-  readonly lastStatusId?: string | null
-  readonly importantStatusIds?: ReadonlyArray<string>
-}
+export type Membership = NonNullable<Group["membership"]>
 
-export interface Group extends mastodon.v1.Account {
-  readonly visibility: GroupVisibility
-  readonly joining: Joining
-  readonly posting?: Posting
-  readonly rules: string
-  readonly noteSource: string
-  /** Null for visitors. */
-  readonly membership: Membership | null
-}
+export type Group = Entity<"Group">
 
-export interface Member extends mastodon.v1.Account {
-  readonly groupRole: GroupRole
-}
+export type Member = Entity<"GroupMember">
 
 /** What a post says about its group. */
 export type GroupName = Pick<Group, "acct" | "id">
 
-export const groupOf = (post: mastodon.v1.Status): GroupName | undefined =>
-  (post as { readonly group?: GroupName }).group
+export const groupOf = (post: Post): GroupName | undefined => post.group
 
-export const isInPrivateGroup = (post: mastodon.v1.Status): boolean =>
-  post.visibility === "private" && groupOf(post) !== undefined
+export const isInPrivateGroup = (post: Post): boolean => post.visibility === "private" && groupOf(post) !== undefined
 
 /** The id of a post's group, if that is private. */
-export const privateGroupOf = (post: mastodon.v1.Status | undefined): string | undefined =>
+export const privateGroupOf = (post: Post | undefined): string | undefined =>
   post !== undefined && isInPrivateGroup(post) ? groupOf(post)!.id : undefined
 
 export const pathOfGroup = ({ acct }: Pick<Group, "acct">): string => `/groups/@${acct}`

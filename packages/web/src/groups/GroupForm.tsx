@@ -103,7 +103,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   // Until somebody chooses, each setting follows the one before it, like the defaults of the server.
   const [chosenJoining, setJoining] = useState<Joining | undefined>(group?.joining)
   const joining = chosenJoining ?? (visibility === "private" ? "invitation" : "open")
-  const [isListed, setListed] = useState(group && group.discoverable === true)
+  const [isListed, setListed] = useState(group?.discoverable)
   const discoverable = isListed ?? joining !== "invitation"
   const [posting, setPosting] = useState(group?.posting ?? "members")
   const replyTexts = useReplyTexts()
@@ -124,7 +124,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
     setProblem(undefined)
     const sent = group ? call("PATCH", `${groupsRoute}/${group.id}`, fields) : call("POST", groupsRoute, fields)
     sent.then(({ data }) => {
-      onSaved(data as Group)
+      onSaved(data)
     }, (error: unknown) => {
       setProblem(explainFailure(error, words))
       if (!nameCodes.some((code) => code === codeOf(error))) return

@@ -1,10 +1,10 @@
 /** The posts of a group that the viewer may read, with a box to write in for its members. */
 import { useQueryClient } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useRef } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import type { LiveEvent } from "../api/Causes.ts"
 import { only } from "../api/Changes.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
@@ -35,7 +35,7 @@ const useLivePosts = (id: string, name: TimelineName, withReplies: boolean): voi
   const onPost = useEffectEvent((post: Post) =>
     !withReplies && post.inReplyToId ? addToThreads(queries, post) : addWaiting(queries, name, [post])
   )
-  const onChange = useEffectEvent((event: mastodon.streaming.Event) => {
+  const onChange = useEffectEvent((event: LiveEvent) => {
     if (event.event === "delete") removeFromThreads(queries, event.payload)
     else if (event.event === "status.update") reloadThread(api, queries, event.payload)
   })

@@ -18,7 +18,7 @@ const Known = ({ tag }: { readonly tag: string }): ReactNode => {
   const query = tagQuery(api, tag)
   const { data } = useQuery(query)
   if (data === undefined) return <span className="button placeholder" />
-  const isOn = data.following === true
+  const isOn = data.following
   const toggle = (): void => {
     const target = api.v1.tags.$select(encodeURIComponent(tag))
     saveQuery(queries, query.queryKey, { following: !isOn }, () => isOn ? target.unfollow() : target.follow()).then(

@@ -2,8 +2,8 @@
 import "../styles/insights.css"
 import { dayMillis } from "@rookery/domain/insights/Insights"
 import { useQuery, type UseQueryResult } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import { type ReactNode, useState } from "react"
+import type { Entity } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useTexts } from "../words/Areas.ts"
@@ -22,7 +22,7 @@ const dateOf = (date: string, language: string, options: Intl.DateTimeFormatOpti
   new Date(date).toLocaleDateString(language, { ...options, timeZone: "UTC" })
 
 const Chart = (
-  { label, measure }: { readonly label: string; readonly measure: mastodon.v1.admin.Measure }
+  { label, measure }: { readonly label: string; readonly measure: Entity<"Measure"> }
 ): ReactNode => {
   const { code } = useLocale()
   const texts = useTexts("insights", insights)
@@ -57,14 +57,13 @@ interface ChartsProps {
   readonly keys?: ReadonlyArray<(typeof allKeys)[number]>
 }
 
-const useMeasures = (days: number, keys: ReadonlyArray<string>): UseQueryResult<Array<mastodon.v1.admin.Measure>> => {
+const useMeasures = (days: number, keys: ReadonlyArray<string>): UseQueryResult<Array<Entity<"Measure">>> => {
   const api = useApi()
   return useQuery({
     queryKey: ["admin", "measures", days, keys],
     queryFn: () =>
       api.v1.admin.measures.create({
-        // masto's type lacks the keys that only Rookery has.
-        keys: keys as ReadonlyArray<mastodon.v1.admin.MeasureKey>,
+        keys,
         startAt: new Date(today().getTime() - (days - 1) * dayMillis).toISOString(),
         endAt: today().toISOString()
       })

@@ -2,7 +2,7 @@
 import "../styles/insights.css"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import type { Api } from "../api/Api.ts"
+import type { Api, Entity } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isOwner } from "../auth/Roles.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
@@ -17,10 +17,7 @@ import { useTexts } from "../words/Areas.ts"
 import { insights } from "../words/en/insights.ts"
 import { useWords } from "../words/Words.ts"
 
-interface Decision {
-  readonly trendable: boolean
-  readonly requiresReview: boolean
-}
+type Decision = Pick<Entity<"ReviewedTag">, "requiresReview" | "trendable">
 
 interface Trend extends Decision {
   readonly id: string
@@ -28,13 +25,13 @@ interface Trend extends Decision {
   readonly text: string
 }
 
-/** The server sends the decision with every kind of trend, but masto's types have it only for hashtags. */
-const trendOf = (entity: object, href: string, text: string): Trend => {
-  const { id, requiresReview, trendable } = entity as Omit<Trend, "href" | "text">
-  return { id, href, text, requiresReview, trendable }
-}
+const trendOf = (
+  { id, requiresReview, trendable }: Omit<Trend, "href" | "text">,
+  href: string,
+  text: string
+): Trend => ({ id, href, text, requiresReview, trendable })
 
-const all = { limit: 100 } as never
+const all = { limit: 100 }
 
 const lists = {
   tags: async (api: Api) =>
@@ -50,10 +47,9 @@ const lists = {
       trendOf(link, link.url, `${new URL(link.url).host}: ${link.title}`)
     ),
   publishers: async (api: Api) =>
-    (await api.v1.admin.trends.links.publishers.list(all)).map((publisher) => {
-      const { domain } = publisher as unknown as { readonly domain: string }
-      return trendOf(publisher, `https://${domain}`, domain)
-    })
+    (await api.v1.admin.trends.links.publishers.list(all)).map((publisher) =>
+      trendOf(publisher, `https://${publisher.domain}`, publisher.domain)
+    )
 }
 
 type Kind = keyof typeof lists

@@ -1,6 +1,7 @@
 /** The owner's choices about logging in: a second factor for the staff, and the provider for single sign-on. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { Entity } from "../api/Api.ts"
 import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
 import { useAdmin } from "../api/Admin.ts"
@@ -15,15 +16,7 @@ import { admin } from "../words/en/admin.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import { useWords } from "../words/Words.ts"
 
-interface Sso {
-  readonly redirectUri: string
-  readonly provider: {
-    readonly name: string
-    readonly issuer: string
-    readonly clientId: string
-    readonly admitsEverybody: boolean
-  } | null
-}
+type Sso = Entity<"SingleSignOn">
 
 const queryKey = ["admin", "sso"]
 
@@ -95,7 +88,7 @@ export default function LogInSection(): ReactNode {
   const texts = useTexts("secondFactor", secondFactor)
   const call = useAdmin()
   const { query, save } = useOptions()
-  const sso = useQuery({ queryKey, queryFn: async () => (await call("GET", "sso")).data as Sso })
+  const sso = useQuery({ queryKey, queryFn: async () => (await call("GET", "sso")).data })
   return (
     <>
       <Panel title={panels.staff}>

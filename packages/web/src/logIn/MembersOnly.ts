@@ -1,5 +1,6 @@
 /** Whether visitors must log in before they read. The API enforces it; this only spares them pages full of errors. */
 import { useQuery } from "@tanstack/react-query"
+import type { Instance } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -10,9 +11,7 @@ const forVisitors: ReadonlySet<string> = new Set(["about", "join", "shortcuts", 
 /** Whether a members-only server shows this page to visitors. */
 export const isForVisitors = ({ name }: Route): boolean => forVisitors.has(name)
 
-/** masto's type of the instance lacks this field of ours. */
-export const isMembersOnly = (instance: object | undefined): boolean =>
-  instance !== undefined && "membersOnly" in instance && instance.membersOnly === true
+export const isMembersOnly = (instance: Instance | undefined): boolean => instance?.membersOnly === true
 
 /** Whether the reader is a visitor of a members-only server. */
 export const useIsShutOut = (): boolean => {

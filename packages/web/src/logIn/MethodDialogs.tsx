@@ -1,6 +1,7 @@
 /** The dialogs that add and remove second factors. */
 import { type PublicKeyCredentialCreationOptionsJSON, startRegistration } from "@simplewebauthn/browser"
 import { type ReactNode, useState } from "react"
+import type { Json } from "../api/Api.ts"
 import { useOwnAccount } from "../api/OwnAccount.ts"
 import { say } from "../parts/Messages.tsx"
 import { useTexts } from "../words/Areas.ts"
@@ -29,13 +30,15 @@ const RecoveryCodes = ({ close, codes }: Props & { readonly codes: Codes }): Rea
   )
 }
 
+type LastStep = "passkeys" | "recovery-codes" | "totp" | `methods/${string}/delete`
+
 /** `save` sends the last step. Then the dialog closes, or `shown` has new recovery codes for it. */
 const useLastStep = (close: () => void) => {
   const call = useOwnAccount()
   const { saved } = useWords()
   const [codes, setCodes] = useState<Codes>()
-  const save = async (path: string, body: object): Promise<void> => {
-    const answer = await call<{ readonly recovery_codes?: Codes | null }>("POST", `/log-in/${path}`, body)
+  const save = async (path: LastStep, body: object): Promise<void> => {
+    const answer = await call("POST", `/log-in/${path}`, body)
     if (answer.recovery_codes) return setCodes(answer.recovery_codes)
     close()
     say(saved)
@@ -43,11 +46,7 @@ const useLastStep = (close: () => void) => {
   return { call, save, shown: codes && <RecoveryCodes codes={codes} close={close} /> }
 }
 
-interface NewApp {
-  readonly secret: string
-  readonly uri: string
-  readonly qr_code: string
-}
+type NewApp = Json<"POST", "/api/x/account/log-in/totp/new">
 
 export const AddApp = ({ close }: Props): ReactNode => {
   const texts = useTexts("secondFactor", secondFactor)
@@ -57,7 +56,7 @@ export const AddApp = ({ close }: Props): ReactNode => {
     return (
       <StepForm
         action={texts.next}
-        onSubmit={(proof) => call<NewApp>("POST", "/log-in/totp/new", proof).then(setApp)}
+        onSubmit={(proof) => call("POST", "/log-in/totp/new", proof).then(setApp)}
       />
     )
   }
@@ -88,7 +87,12 @@ export const AddPasskey = ({ close }: Props): ReactNode => {
   const texts = useTexts("secondFactor", secondFactor)
   const { call, save, shown } = useLastStep(close)
   const add = async ({ name, ...proof }: Fields): Promise<void> => {
-    const optionsJSON = await call<PublicKeyCredentialCreationOptionsJSON>("POST", "/log-in/passkeys/new", proof)
+    // WebAuthn defines these fields, so the document does not list them.
+    const optionsJSON = await call(
+      "POST",
+      "/log-in/passkeys/new",
+      proof
+    ) as object as PublicKeyCredentialCreationOptionsJSON
     await save("passkeys", { name, credential: JSON.stringify(await startRegistration({ optionsJSON })) })
   }
   return shown ?? (
@@ -103,7 +107,7 @@ export const AddPasskey = ({ close }: Props): ReactNode => {
 
 /** A change that only needs the password. */
 export const Confirmed = (
-  { action, close, path, text }: Props & { readonly action: string; readonly path: string; readonly text: string }
+  { action, close, path, text }: Props & { readonly action: string; readonly path: LastStep; readonly text: string }
 ): ReactNode => {
   const { save, shown } = useLastStep(close)
   return shown ?? (

@@ -1,10 +1,11 @@
 /** Gets the tokens back after the browser has cleared its storage. */
+import type { Json } from "../api/Api.ts"
 import * as Backoff from "../api/Backoff.ts"
 import { restore } from "../auth/Accounts.ts"
 import { resubscribe } from "../push/Subscription.ts"
 import { preferredLanguage } from "../start/Translations.ts"
 
-type Renewed = Readonly<Record<"access_token" | "acct" | "avatar" | "display_name", string>>
+type Renewed = Json<"POST", "/log-in/renew">
 
 const requestMillisMax = 10_000
 const attemptsMax = 10

@@ -22,7 +22,7 @@ export const ResetFactors = ({ id }: { readonly id: string }): ReactNode => {
   const reset = (): void =>
     void call("POST", `accounts/${id}/reset_second_factors`).then(
       ({ data }) => {
-        say((data as { readonly changed: boolean }).changed ? texts.wasReset : texts.hadNone)
+        say(data.changed ? texts.wasReset : texts.hadNone)
       },
       (error: unknown) =>
         say(

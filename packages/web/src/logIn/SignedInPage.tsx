@@ -1,6 +1,7 @@
 /** The page after the log-in: gets a token for the person, and opens the page that they wanted. */
 import { statusPath } from "@rookery/domain/moderation/Sanctions"
 import { type ReactNode, useEffect, useState } from "react"
+import type { Json } from "../api/Api.ts"
 import { makeApi } from "../api/ApiContext.ts"
 import { requestMillisMax } from "../api/Requests.ts"
 import { add } from "../auth/Accounts.ts"
@@ -32,7 +33,7 @@ const finish = async (next: string): Promise<void> => {
   if (answer.status === locked) return location.replace(statusPath)
   if (answer.status === 429) throw new TooManyLogIns(answer)
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
-  const { access_token: token } = await answer.json() as { readonly access_token: string }
+  const { access_token: token } = await answer.json() as Json<"POST", "/log-in/token">
   const account = await makeApi(token).v1.accounts.verifyCredentials()
   // Both at once. Otherwise this page would be shown again for the new account, and log in a second time.
   add(account, token)

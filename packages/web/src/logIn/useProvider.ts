@@ -4,7 +4,7 @@ import { useOwnAccount } from "../api/OwnAccount.ts"
 export const useProvider = (): (purpose: "confirm" | "link", proof?: object) => Promise<void> => {
   const call = useOwnAccount("/log-in/sso")
   return async (purpose, proof) => {
-    const { url } = await call<{ readonly url: string }>("POST", `/${purpose}`, { ...proof, to: location.pathname })
+    const { url } = await call("POST", `/${purpose}`, { ...proof, to: location.pathname })
     location.assign(url)
   }
 }

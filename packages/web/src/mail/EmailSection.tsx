@@ -1,8 +1,9 @@
 /** Which emails the member gets. Each change is saved at once. */
-import { type Digest, digests, type Obstacle } from "@rookery/domain/mail/MailChoices"
+import { type Digest, digests } from "@rookery/domain/mail/MailChoices"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
+import type { Entity } from "../api/Api.ts"
 import { saveQuery } from "../api/Saving.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -16,11 +17,7 @@ import { languages, useWords } from "../words/Words.ts"
 
 const topics = ["mentions", "messages", "followRequests", "groups"] as const
 
-interface Preferences extends Readonly<Record<(typeof topics)[number], boolean>> {
-  readonly digest: Digest
-  readonly language: string
-  readonly obstacle: Obstacle | null
-}
+type Preferences = Entity<"EmailPreferences">
 
 const path = "/api/x/email_preferences"
 const queryKey = ["email-preferences"]
@@ -45,7 +42,7 @@ const Choices = ({ chosen }: { readonly chosen: Preferences }): ReactNode => {
   const call = useAdmin()
   const queries = useQueryClient()
   const save = (change: Partial<Preferences>): void => {
-    saveQuery(queries, queryKey, change, async () => (await call("PATCH", path, change)).data as Preferences)
+    saveQuery(queries, queryKey, change, async () => (await call("PATCH", path, change)).data)
       .catch((error: unknown) => say(explainFailure(error, words)))
   }
   if (chosen.obstacle === "no_mail_server") {
@@ -94,6 +91,6 @@ const Choices = ({ chosen }: { readonly chosen: Preferences }): ReactNode => {
 
 export default function EmailSection(): ReactNode {
   const call = useAdmin()
-  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data as Preferences })
+  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data })
   return <Loaded query={query}>{(chosen) => <Choices chosen={chosen} />}</Loaded>
 }

@@ -1,9 +1,10 @@
 /** The owner's form for the mail server, and the test mail. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
+import type { Answer, Entity } from "../api/Api.ts"
 import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
-import { useAdmin } from "../api/Admin.ts"
+import { type AdminResult, useAdmin } from "../api/Admin.ts"
 import { ask } from "../parts/Ask.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -12,24 +13,9 @@ import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
 import { useWords } from "../words/Words.ts"
 
-interface Server {
-  readonly host: string
-  readonly port: number
-  readonly username: string
-  readonly hasPassword: boolean
-  readonly sender: string
-}
+type MailServer = Entity<"MailServer">
 
-interface MailServer {
-  readonly fixedBy: string | null
-  readonly server: Server | null
-}
-
-interface Outcome {
-  readonly to: string
-  readonly result: "accepted" | "failed" | "refused" | "unanswered"
-  readonly answer: string
-}
+type Outcome = AdminResult<"POST", "mail/test">
 
 const queryKey = ["admin", "mail"]
 
@@ -105,7 +91,7 @@ const ServerForm = ({ children, server }: Pick<MailServer, "server"> & { readonl
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
   const [saves, setSaves] = useState(0)
-  const show = ({ data }: { readonly data: unknown }): void => {
+  const show = ({ data }: Answer<MailServer>): void => {
     queries.setQueryData(queryKey, data)
     setSaves(saves + 1)
     say(words.saved)
@@ -143,7 +129,7 @@ const TestMail = (): ReactNode => {
   const send = (): void => {
     setState("sending")
     call("POST", "mail/test").then(
-      ({ data }) => setState(data as Outcome),
+      ({ data }) => setState(data),
       (error: unknown) => setState({ problem: explainFailure(error, words) })
     )
   }
@@ -169,7 +155,7 @@ const TestMail = (): ReactNode => {
 export const ServerPanels = ({ confirmsEmails }: { readonly confirmsEmails: boolean }): ReactNode => {
   const texts = useTexts("mail", mail).owner
   const call = useAdmin()
-  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", "mail")).data as MailServer })
+  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", "mail")).data })
   return (
     <Loaded query={query}>
       {({ fixedBy, server }) => {

@@ -45,7 +45,7 @@ export const Clip = ({ children, clip }: { readonly clip: Picture; readonly chil
   }
   // The controls know the length only when the file has begun to load.
   const hasBegun = source !== undefined
-  const seconds = (clip.meta?.original as { readonly duration?: number } | undefined)?.duration
+  const seconds = clip.meta.original.duration
   const length = seconds !== undefined && !hasBegun && <span className="clip-length">{clipLength(seconds)}</span>
   const shared = {
     "onPlay": () => setSource(source ?? { url: clip.url }),

@@ -30,7 +30,7 @@ const previewOf = (picture: Picture): string => {
  * Keeps the author's focal point visible when the picture is cut. Pages from the server may have no style attributes.
  */
 const positionOf = ({ meta }: Picture): CSSProperties | undefined => {
-  const focus = (meta as { readonly focus?: { readonly x: number; readonly y: number } } | null)?.focus
+  const focus = meta?.focus
   // Clients send the middle if the author has chosen nothing.
   if (isServer || !focus || (focus.x === 0 && focus.y === 0)) return undefined
   return { objectPosition: `${(focus.x + 1) * 50}% ${(1 - focus.y) * 50}%` }
@@ -85,7 +85,7 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
 
 export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const { filtered = [], mediaAttachments, sensitive, spoilerText } = post
+  const { filtered, mediaAttachments, sensitive, spoilerText } = post
   const pictures = mediaAttachments.filter((one) => !isFile(one))
   const [open, setOpen] = useState<number>()
   const close = (): void => setOpen(undefined)

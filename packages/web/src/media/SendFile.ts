@@ -1,4 +1,5 @@
 /** Sends one file to the server, and waits until a post can use it. */
+import type { ErrorBody, MediaAttachment } from "@rookery/client/Api"
 import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import { type DraftPicture, pictureOf } from "../write/drafts/Draft.ts"
 
@@ -10,8 +11,6 @@ interface Reply {
   readonly body: unknown
   readonly headers?: HeadersInit
 }
-
-type Attachment = Parameters<typeof pictureOf>[0] & { readonly preview_url: string }
 
 export interface Sending {
   readonly token: string
@@ -77,14 +76,14 @@ export const sendFile = async (file: File, thumbnail: Blob | undefined, sending:
   const first = await post(form, sending)
   if (first.status === 202) sending.onConverting()
   const { body, headers = [], status } = first.status === 202
-    ? await converted((first.body as Attachment).id, sending)
+    ? await converted((first.body as MediaAttachment).id, sending)
     : first
   sending.signal.throwIfAborted()
   if (status >= 400) {
-    const reason = (body as { readonly error?: string } | null)?.error?.replace(/^Validation failed: (?:File: )?/, "")
+    const reason = (body as Partial<ErrorBody> | null)?.error?.replace(/^Validation failed: (?:File: )?/, "")
     const cause = new Response(null, { status, headers })
     throw [413, 422, 507].includes(status) ? new Refused(reason, { cause }) : new Error(reason, { cause })
   }
   if (status !== 200) throw new Error(`the upload ended with status ${status}`)
-  return pictureOf({ ...body as Attachment, previewUrl: (body as Attachment).preview_url })
+  return pictureOf({ ...body as MediaAttachment, previewUrl: (body as MediaAttachment).preview_url })
 }

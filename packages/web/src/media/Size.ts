@@ -7,7 +7,7 @@ export interface Size {
 }
 
 export const sizeOf = ({ meta }: Picture, version: "original" | "small" = "original"): Size => {
-  const size = (meta as Partial<Record<typeof version, Partial<Size>>> | null)?.[version]
+  const size = meta?.[version]
   return { width: size?.width ?? 1_600, height: size?.height ?? 900 }
 }
 

@@ -1,5 +1,5 @@
 /** Entries of the log: who did what, to whom, and why. */
-import { accountDeletions, automaticReasons } from "@rookery/domain/moderation/Moderation"
+import { accountDeletions, automaticReasons, type ModerationAction } from "@rookery/domain/moderation/Moderation"
 import type { ReactNode } from "react"
 import { Table } from "../admin/Table.tsx"
 import type { LogEntry } from "../api/Admin.ts"
@@ -27,8 +27,9 @@ const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
     <tr className="log-entry">
       <td>
         {/* A later version may have written an action that this one does not know. */}
-        {Object.hasOwn(sentences, entry.action) ? sentences[entry.action](by) : `${by} ${entry.action}`}{" "}
-        {entry.accountId !== null && !isDeletion && target}{" "}
+        {Object.hasOwn(sentences, entry.action)
+          ? sentences[entry.action as ModerationAction](by)
+          : `${by} ${entry.action}`} {entry.accountId !== null && !isDeletion && target}{" "}
         {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
       </td>
       <td className="quiet">{entry.reason !== "" && <bdi>{entry.reason}</bdi>}</td>

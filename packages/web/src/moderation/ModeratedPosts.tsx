@@ -33,7 +33,7 @@ export const ModeratedPost = (
 export const PostsOfAccount = ({ id, role }: { readonly id: string; readonly role: Roles.Role }): ReactNode => {
   const words = useWords()
   const mayDelete = Roles.mayActOn(useOwnRole(), role)
-  const query = useInfiniteQuery({ ...listQuery<Post>(useAdmin(), `accounts/${id}/posts`, {}), staleTime: 0 })
+  const query = useInfiniteQuery({ ...listQuery(useAdmin(), `accounts/${id}/posts`, {}), staleTime: 0 })
   return (
     <Paged query={query} empty={null}>
       {(posts) => (

@@ -1,23 +1,21 @@
 /** Groups of notifications: those of the same kind about the same post, or from the same hours, are one entry. */
-import type { Role } from "@rookery/domain/accounts/Roles"
-import type { RecordedKind } from "@rookery/domain/moderation/Sanctions"
 import { kinds, type KindWith, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import type { InfiniteData } from "@tanstack/react-query"
-import type { mastodon } from "masto"
-import type { Account } from "../api/Api.ts"
+import type { Account, Entity } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { Cursor, Page } from "../api/Pages.ts"
 
 /** Mastodon's kinds about posts and follows. */
 export type Kind = Exclude<NotificationKind, KindWith<"isOwn" | "isStaff">>
 
-export interface AppMessage {
-  readonly appName: string
-  readonly text: string
-  readonly url: string | null
-}
+export type AppMessage = Entity<"AppMessage">
 
-export interface Group<K = NotificationKind> {
+type Details = Pick<
+  Entity<"NotificationGroup">,
+  "appMessage" | "deletedGroup" | "emoji" | "emojiUrl" | "important" | "moderationWarning" | "report" | "roleChange"
+>
+
+export interface Group<K = NotificationKind> extends Details {
   readonly id: string
   readonly kind: K
   /** How many people did this. `people` has the newest of them. */
@@ -25,18 +23,8 @@ export interface Group<K = NotificationKind> {
   readonly people: ReadonlyArray<Account>
   /** The post that it is about. */
   readonly postId: string | undefined
-  readonly report?: mastodon.v1.Report
-  readonly moderationWarning?: { readonly action: RecordedKind; readonly text: string; readonly targetAccount: Account }
-  readonly deletedGroup?: { readonly username: string }
-  readonly roleChange?: { readonly role: Role }
   /** The group of people that it is about. */
   readonly place?: Account
-  readonly appMessage?: AppMessage
-  /** Its post is important in its group. */
-  readonly important?: boolean
-  /** The emoji of the newest like, and its picture if it is a custom one. */
-  readonly emoji?: string
-  readonly emojiUrl?: string
   /** It is about a line of a chat, which Messages shows and counts. */
   readonly isChatLine?: boolean
   readonly newestId: string
@@ -47,7 +35,7 @@ export type GroupPages = InfiniteData<Page<Group>, Cursor | undefined>
 
 /** Reads the groups of an answer. Kinds that this app does not know are left out. */
 export const groupsOf = (
-  { accounts, notificationGroups, statuses }: mastodon.v1.GroupedNotificationsResults
+  { accounts, notificationGroups, statuses }: Entity<"GroupedNotifications">
 ): Array<Group> => {
   const byId = new Map(accounts.map((account) => [account.id, account]))
   return notificationGroups.flatMap((group) => {
@@ -63,22 +51,8 @@ export const groupsOf = (
       moderationWarning,
       report,
       roleChange
-    } = group as
-      Pick<
-        Group,
-        | "appMessage"
-        | "deletedGroup"
-        | "emoji"
-        | "emojiUrl"
-        | "important"
-        | "moderationWarning"
-        | "report"
-        | "roleChange"
-      > &
-      {
-        readonly group?: Account
-      }
-    const postId = "statusId" in group ? group.statusId ?? undefined : undefined
+    } = group
+    const postId = group.statusId ?? undefined
     const isChatLine = (kind === "mention" || kind === "quote") &&
       statuses.some(({ id, visibility }) => id === postId && visibility === "direct")
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])

@@ -1,9 +1,9 @@
 /** People whose notifications or messages were held back, because the viewer may not know them. */
 import "../styles/notifications.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import { type ReactNode, useContext, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
+import type { Entity } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -24,7 +24,7 @@ import { notifiedOf } from "./Texts.ts"
 
 const excerptMax = 160
 
-const Request = ({ request }: { readonly request: mastodon.v1.NotificationRequest }): ReactNode => {
+const Request = ({ request }: { readonly request: Entity<"NotificationRequest"> }): ReactNode => {
   const words = useWords()
   const me = useMe()!
   const api = useApi()
@@ -35,13 +35,13 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
     const sent = isAccepted ? target.accept() : target.dismiss()
     sent.then(() => {
       // Safety mode also holds what accepted senders write next.
-      const isInSafetyMode = "safetyModeEndsAt" in (queries.getQueryData(ownAccountQuery(api).queryKey) ?? {})
+      const isInSafetyMode = queries.getQueryData(ownAccountQuery(api).queryKey)?.safetyModeEndsAt !== undefined
       if (isAccepted && !isInSafetyMode) say(notifiedOf(words).accepted(nameOf(account)))
     }, (error: unknown) => say(explainFailure(error, words)))
   }
   const text = lastStatus
     ? lastStatus.spoilerText || excerpt(withoutFirstName(lastStatus.content, me.acct), excerptMax)
-    : notifiedOf(words).count(notificationsCount)
+    : notifiedOf(words).count(Number(notificationsCount))
   return (
     <PersonRow account={account} reason={text}>
       <span className="form-actions">

@@ -1,6 +1,5 @@
 /** The lists of notification requests, as queries. */
 import { infiniteQueryOptions } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import type { Api } from "../api/Api.ts"
 import { type Cursor, readPage } from "../api/Pages.ts"
 
@@ -19,7 +18,7 @@ export const requestsQuery = (api: Api, list: RequestList) =>
     queryFn: async ({ pageParam }) => {
       if (list === "all") return readPage(api.v1.notifications.requests.list.$raw, pageParam)
       const read = api.x.conversations.requests.list.$raw
-      const page = await readPage<mastodon.v1.NotificationRequest>(read, pageParam, pageSize)
+      const page = await readPage(read, pageParam, pageSize)
       // A short page is the end, although it has a link.
       return page.items.length < pageSize ? { ...page, next: undefined } : page
     },

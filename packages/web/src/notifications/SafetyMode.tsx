@@ -4,6 +4,7 @@ import { type Duration, durations } from "@rookery/domain/notifications/SafetyMo
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
+import type { Result } from "../api/Api.ts"
 import { whenFresh } from "../api/Reloading.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -12,9 +13,7 @@ import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { notifiedOf } from "./Texts.ts"
 
-interface State {
-  readonly endsAt: string | null
-}
+type State = Result<"GET", "/api/x/safety_mode">
 
 const path = "/api/x/safety_mode"
 const queryKey = ["safety-mode"]
@@ -58,7 +57,7 @@ const Controls = ({ endsAt }: State): ReactNode => {
 
 const useSafetyMode = () => {
   const call = useAdmin()
-  return useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data as State, staleTime: 0 })
+  return useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data, staleTime: 0 })
 }
 
 export const SafetyMode = (): ReactNode => {

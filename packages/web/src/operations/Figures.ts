@@ -1,34 +1,13 @@
 /**
  * Computes live figures from the counters of a front. Counters only rise, so a figure is the difference of two samples.
  */
+import type { Entity } from "../api/Api.ts"
 
 /** Counts of times in seconds, by upper bounds. The last bucket has everything above. */
-interface Spread {
-  readonly bounds: ReadonlyArray<number>
-  readonly buckets: ReadonlyArray<number>
-}
+type Spread = Entity<"Histogram">
 
 /** An answer of `/api/x/admin/figures`. */
-export interface Sample {
-  readonly startedAt: string
-  readonly at: string
-  readonly requests: number
-  readonly failedRequests: number
-  readonly refusedRequests: number
-  readonly answerSeconds: Spread
-  readonly streams: number
-  readonly streamEvents: number
-  readonly busySeconds: number
-  readonly memoryBytes: number
-  readonly heapBytes: number
-  readonly published: number
-  readonly deliveries: number
-  readonly fanoutSeconds: Spread
-  readonly waitingTasks: number
-  readonly oldestTaskSeconds: number
-  /** Servers that do not respond. */
-  readonly away: ReadonlyArray<string>
-}
+export type Sample = Entity<"Figures">
 
 /**
  * Returns the upper bound, in seconds, below which this share of the times between two samples was. Undefined if there

@@ -23,7 +23,7 @@ const samplesQuery = (call: CallAdmin) =>
     queryKey: key,
     queryFn: async ({ client }): Promise<ReadonlyArray<Sample>> => {
       const { data } = await call("GET", "figures")
-      return [...(client.getQueryData<ReadonlyArray<Sample>>(key) ?? []), data as Sample].slice(-samplesMax)
+      return [...(client.getQueryData<ReadonlyArray<Sample>>(key) ?? []), data].slice(-samplesMax)
     },
     refetchInterval: intervalMillis,
     structuralSharing: false

@@ -6,6 +6,7 @@ import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import { Table } from "../admin/Table.tsx"
 import { useAdmin } from "../api/Admin.ts"
+import type { Entity } from "../api/Api.ts"
 import { isOwner } from "../auth/Roles.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useOptions } from "../settings/useOptions.ts"
@@ -14,23 +15,9 @@ import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 
-interface Disk {
-  readonly folder: string
-  readonly totalBytes: number
-  readonly freeBytes: number
-  readonly reserveBytes: number
-}
+type Disk = Storage["disks"][number]
 
-interface Storage {
-  readonly disks: ReadonlyArray<Disk>
-  readonly databaseBytes: number
-  readonly mediaBytes: number
-  readonly unmeasured: number
-  readonly accounts: ReadonlyArray<
-    { readonly id: string; readonly username: string; readonly bytes: number; readonly uploads: number }
-  >
-  readonly isPartial: boolean
-}
+type Storage = Entity<"Storage"> & { readonly isPartial: boolean }
 
 const DiskMeter = ({ folder, freeBytes, reserveBytes, totalBytes }: Disk): ReactNode => {
   const { code } = useLocale()
@@ -127,7 +114,7 @@ export default function StorageSection(): ReactNode {
     queryKey: ["admin", "storage"],
     queryFn: async (): Promise<Storage> => {
       const { data, headers } = await call("GET", "storage")
-      return { ...data as Storage, isPartial: headers.has("x-rookery-partial") }
+      return { ...data, isPartial: headers.has("x-rookery-partial") }
     },
     staleTime: 0
   })

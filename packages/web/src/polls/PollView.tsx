@@ -28,7 +28,7 @@ const Results = ({ emojis, poll }: Pick<Post, "emojis"> & { readonly poll: Poll 
             <progress max={1} value={part} aria-hidden="true" />
             <span dir={directionOf(title)}>
               <MarkedText text={title} emojis={emojis} />
-              {poll.ownVotes?.includes(i) === true && " ✓"}
+              {poll.ownVotes.includes(i) && " ✓"}
             </span>
             <span className="poll-share">{votesCount === null ? "" : share.format(part)}</span>
           </li>
@@ -65,7 +65,7 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
   useEffect(() => {
     if (staleAt !== undefined) void loadResult()
   }, [staleAt])
-  const isOpen = me !== undefined && !hasEnded && poll.voted !== true && post.account.id !== me.id
+  const isOpen = me !== undefined && !hasEnded && !poll.voted && post.account.id !== me.id
   const isBanned = useIsBanned(isOpen ? post : undefined)
   // A tick belongs to a position, so an edit of the options must clear it.
   const optionsKey = JSON.stringify(poll.options.map(({ title }) => title))

@@ -1,8 +1,8 @@
 /** All versions of a post, the newest first, with what changed in each. */
 import { useQuery } from "@tanstack/react-query"
 import { diffWordsWithSpace } from "diff"
-import type { mastodon } from "masto"
 import type { ReactNode } from "react"
+import type { Entity } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
 import { isFile } from "../files/Attached.ts"
@@ -20,11 +20,7 @@ import { plainText } from "./PlainText.ts"
 /** Comparing takes longer with each difference. With more, the new text is shown without marks. */
 const differencesMax = 500
 
-/** The types of the client lack the poll. */
-interface Version extends mastodon.v1.StatusEdit {
-  readonly poll?: { readonly options: ReadonlyArray<{ readonly title: string }> } | null
-  readonly removedFiles?: number
-}
+type Version = Entity<"StatusEdit">
 
 /** Returns all texts of a version, one a line. */
 const textOf = ({ content, poll, spoilerText }: Version): string =>

@@ -71,7 +71,7 @@ const Action = ({ count = 0, href, icon, isOn, kind, label, onPress, refusal }: 
 
 const Repost = ({ onToggle, post }: { readonly post: Post; readonly onToggle: () => void }): ReactNode => {
   const { words } = useLocale()
-  const isOn = post.reblogged === true
+  const isOn = post.reblogged
   return (
     <>
       <MenuButton
@@ -133,10 +133,10 @@ export const PostActions = ({ entry, post, threadCount }: PostActionsProps): Rea
         : <span />}
       <Action
         kind="like"
-        icon={favourited === true ? "heartFill" : "heart"}
-        label={favourited === true ? words.unlike : words.like}
+        icon={favourited ? "heartFill" : "heart"}
+        label={favourited ? words.unlike : words.like}
         count={favouritesCount}
-        isOn={favourited === true}
+        isOn={favourited}
         onPress={() => toggle("favourited")}
       />
       <EmojiChooser
@@ -147,9 +147,9 @@ export const PostActions = ({ entry, post, threadCount }: PostActionsProps): Rea
       />
       <Action
         kind="bookmark"
-        icon={bookmarked === true ? "bookmarkFill" : "bookmark"}
-        label={bookmarked === true ? words.removeBookmark : words.bookmark}
-        isOn={bookmarked === true}
+        icon={bookmarked ? "bookmarkFill" : "bookmark"}
+        label={bookmarked ? words.removeBookmark : words.bookmark}
+        isOn={bookmarked}
         onPress={() => toggle("bookmarked")}
       />
       <MenuButton

@@ -47,7 +47,7 @@ const rewrite = async ({ api, me, post, queries }: Context): Promise<void> => {
 }
 
 const editItems = ({ api, post, queries, words }: Context): ReadonlyArray<MenuItem> => {
-  const isPinned = post.pinned === true
+  const isPinned = post.pinned
   const pin = async (): Promise<void> => {
     const target = api.v1.statuses.$select(post.id)
     await (isPinned ? target.unpin() : target.pin())
@@ -100,7 +100,7 @@ const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
 }
 
 const muteItem = ({ api, post, queries, words }: Context): MenuItem => {
-  const isMuted = post.muted === true
+  const isMuted = post.muted
   const run = (): void => {
     const target = api.v1.statuses.$select(post.id)
     const sent = isMuted ? target.unmute() : target.mute()

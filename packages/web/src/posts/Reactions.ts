@@ -18,11 +18,10 @@ export const emojiIn = (query: URLSearchParams, post: Post, kind: string): strin
 /** With `emoji`, the likes are only those with it. */
 export const reactionsQuery = (api: Api, id: string, kind: Reaction, emoji?: string) => {
   const post = api.v1.statuses.$select(id)
-  // The types of the client lack the parameters for pages.
   const list = (): ReadPeople =>
     emoji === undefined
-      ? (kind === "likes" ? post.favouritedBy : post.rebloggedBy).list.$raw as unknown as ReadPeople
-      : (params) => api.x.statuses.$select(id).reactedBy.list.$raw({ ...params, ...{ emoji } })
+      ? post[kind === "likes" ? "favouritedBy" : "rebloggedBy"].list.$raw
+      : (params) => api.x.statuses.$select(id).reactedBy.list.$raw({ ...params, emoji })
   return infiniteQueryOptions({
     queryKey: ["people", { kind, id, ...emoji && { emoji } }],
     queryFn: ({ pageParam }) => readPage(list(), pageParam, pageSize),

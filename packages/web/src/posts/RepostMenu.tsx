@@ -13,7 +13,7 @@ export default function RepostMenu({ post, ...frame }: MenuFrame & { readonly po
   const words = useWords()
   const texts = useTexts("quotes", quotes)
   const toggle = useToggle(post)
-  const label = post.reblogged === true ? words.undoRepost : words.repost
+  const label = post.reblogged ? words.undoRepost : words.repost
   const items: ReadonlyArray<MenuItem> = [
     { id: "repost", icon: "repost", label, run: () => toggle("reblogged") },
     quoteItem(post, texts.quote) ?? { id: "quote", icon: "quotes", label: texts.notAllowed, isDisabled: true }

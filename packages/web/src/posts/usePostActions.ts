@@ -15,7 +15,7 @@ const counts = { reblogged: "reblogsCount", bookmarked: undefined } as const
 
 /** Lists load at different times, so some copies of a post may have the wanted value already. */
 const withMark = (post: Post, mark: Mark, isSet: boolean): Post => {
-  if ((post[mark] === true) === isSet) return post
+  if (post[mark] === isSet) return post
   const count = counts[mark]
   return {
     ...post,
@@ -26,8 +26,8 @@ const withMark = (post: Post, mark: Mark, isSet: boolean): Post => {
 
 const send = (api: Api, { id, ...post }: Post, mark: Mark): Promise<unknown> => {
   const target = api.v1.statuses.$select(id)
-  if (mark === "reblogged") return post.reblogged === true ? target.unreblog() : target.reblog()
-  return post.bookmarked === true ? target.unbookmark() : target.bookmark()
+  if (mark === "reblogged") return post.reblogged ? target.unreblog() : target.reblog()
+  return post.bookmarked ? target.unbookmark() : target.bookmark()
 }
 
 /** Returns a function that sets a mark of the post, or removes it. */
@@ -37,8 +37,8 @@ export const useToggle = (post: Post): (mark: Mark | "favourited") => void => {
   const words = useWords()
   const setLike = useLike(post)
   return (mark) => {
-    if (mark === "favourited") return setLike(post.favourited !== true)
-    const wasSet = post[mark] === true
+    if (mark === "favourited") return setLike(!post.favourited)
+    const wasSet = post[mark]
     const show = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet), true)
     show(!wasSet)
     const change = { key: [mark, post.id], before: wasSet, send: () => send(api, post, mark).then(() => !wasSet), show }

@@ -1,12 +1,9 @@
 /** This browser's push subscription for one account. All accounts in a browser share its endpoint. */
-import { kinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
-import type { Policy } from "@rookery/domain/push/WebPush"
+import type { PushSubscription as Saved } from "@rookery/client/Api"
+import { kinds } from "@rookery/domain/notifications/Notification"
 import type { Api } from "../api/Api.ts"
 
-export interface Choices {
-  readonly alerts: Readonly<Partial<Record<NotificationKind, boolean>>>
-  readonly policy: Policy
-}
+export type Choices = Pick<Saved, "policy"> & { readonly alerts: Partial<Saved["alerts"]> }
 
 /** What a new subscription gets. */
 export const everything: Choices = { alerts: Object.fromEntries(kinds.map((kind) => [kind, true])), policy: "all" }
@@ -15,7 +12,7 @@ export const everything: Choices = { alerts: Object.fromEntries(kinds.map((kind)
 export const isSupported = (): boolean => "PushManager" in window && "Notification" in window
 
 /** masto would rewrite the names of alerts. Returns null if there is no subscription. */
-const call = async <T>(token: string, method: string, body?: object): Promise<T | null> => {
+const call = async (token: string, method: string, body?: object): Promise<Saved | null> => {
   const answer = await fetch("/api/v1/push/subscription", {
     method,
     headers: {
@@ -27,7 +24,7 @@ const call = async <T>(token: string, method: string, body?: object): Promise<T 
   })
   if (answer.status === 404) return null
   if (!answer.ok) throw new Error(`${method} of the push subscription: ${answer.status}`, { cause: answer })
-  return await answer.json() as T
+  return await answer.json() as Saved
 }
 
 /** Null if this browser gets no messages for the account, also if it has dropped the endpoint that the server has. */
@@ -35,7 +32,7 @@ export const read = async (token: string): Promise<Choices | null> => {
   if (Notification.permission !== "granted") return null
   const device = await (await navigator.serviceWorker.getRegistration())?.pushManager.getSubscription()
   if (!device) return null
-  const saved = await call<Choices & { readonly endpoint: string }>(token, "GET")
+  const saved = await call(token, "GET")
   return saved?.endpoint === device.endpoint ? saved : null
 }
 
@@ -63,7 +60,7 @@ const subscribe = async (token: string, serverKey: string, data: Choices): Promi
 /** A browser that clears its storage may drop its endpoint too. The server's subscription then gets a new one. */
 export const resubscribe = async (token: string): Promise<void> => {
   if (!isSupported() || Notification.permission !== "granted" || await read(token) !== null) return
-  const saved = await call<Choices & { readonly server_key: string }>(token, "GET")
+  const saved = await call(token, "GET")
   if (saved !== null) await subscribe(token, saved.server_key, { alerts: saved.alerts, policy: saved.policy })
 }
 

@@ -1,7 +1,7 @@
 /** The items of a post's menu that concern quotes. */
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
-import type { Api, Post } from "../api/Api.ts"
+import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -18,14 +18,6 @@ import { writePath } from "../write/WritePath.ts"
 import { PolicyField } from "./PolicyField.tsx"
 import { policyOf, quotedIn, type QuotePolicy } from "./Quoted.ts"
 
-/** Routes that the types of the client lack. */
-interface QuoteRoutes {
-  readonly interactionPolicy: { readonly update: (change: { quoteApprovalPolicy: QuotePolicy }) => Promise<Post> }
-  readonly quotes: { readonly $select: (id: string) => { readonly revoke: () => Promise<Post> } }
-}
-
-const routesOf = (api: Api, { id }: Post): QuoteRoutes => api.v1.statuses.$select(id) as unknown as QuoteRoutes
-
 const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: () => void }): ReactNode => {
   const api = useApi()
   const queries = useQueryClient()
@@ -34,7 +26,7 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const quoteApprovalPolicy = new FormData(event.currentTarget).get("quote-policy") as QuotePolicy
-    routesOf(api, post).interactionPolicy.update({ quoteApprovalPolicy }).then(({ quoteApproval }) => {
+    api.v1.statuses.$select(post.id).interactionPolicy.update({ quoteApprovalPolicy }).then(({ quoteApproval }) => {
       changePost(queries, post.id, (current) => ({ ...current, quoteApproval }), true)
       say(words.saved)
     }, (error: unknown) => say(explainFailure(error, words)))
@@ -66,7 +58,7 @@ export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {
   const me = useMe()?.id
   const quoted = quotedIn(post)
   const revoke = async (from: Post): Promise<void> => {
-    await routesOf(api, from).quotes.$select(post.id).revoke()
+    await api.v1.statuses.$select(from.id).quotes.$select(post.id).revoke()
     changePost(queries, post.id, (current) => ({ ...current, quote: { state: "revoked" } }), true)
   }
   const items = [quoteItem(post, texts.quote)].filter((item) => item !== undefined)

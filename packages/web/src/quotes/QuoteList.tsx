@@ -13,8 +13,6 @@ import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"
 import { useWords } from "../words/Words.ts"
 
-type ReadPosts = Parameters<typeof readPage<Post>>[0]
-
 export const QuoteList = ({ post: { account, id, quotesCount } }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const texts = useTexts("quotes", quotes)
@@ -22,9 +20,7 @@ export const QuoteList = ({ post: { account, id, quotesCount } }: { readonly pos
   const api = useApi()
   const query = useInfiniteQuery({
     queryKey: ["posts", "quotes", id],
-    // The types of the client lack the parameters for pages.
-    queryFn: ({ pageParam }) =>
-      readPage(api.v1.statuses.$select(id).quotes.list.$raw as unknown as ReadPosts, pageParam),
+    queryFn: ({ pageParam }) => readPage(api.v1.statuses.$select(id).quotes.list.$raw, pageParam),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,
     staleTime: 0

@@ -1,15 +1,12 @@
 /** What a post says about quotes. */
-import type { mastodon } from "masto"
-import type { Post } from "../api/Api.ts"
+import type { Entity, Post } from "../api/Api.ts"
 
-export type QuotePolicy = mastodon.rest.v1.QuoteApprovalPolicy
+export type QuotePolicy = Entity<"CredentialAccount">["source"]["quotePolicy"]
 
 /** The quoted post. Undefined if the viewer does not get it, and inside another quote. */
-export const quotedIn = ({ quote }: Pick<Post, "quote">): Post | undefined =>
-  quote && "quotedStatus" in quote ? quote.quotedStatus ?? undefined : undefined
+export const quotedIn = ({ quote }: Pick<Post, "quote">): Post | undefined => quote?.quotedStatus ?? undefined
 
-export const quotedIdIn = ({ quote }: Post): string | undefined =>
-  quote && "quotedStatusId" in quote ? quote.quotedStatusId ?? undefined : quotedIn({ quote: quote ?? null })?.id
+export const quotedIdIn = ({ quote }: Post): string | undefined => quote?.quotedStatusId ?? quote?.quotedStatus?.id
 
 /** Copies that a browser kept from an earlier version have no `quoteApproval`. */
 export const policyOf = ({ quoteApproval }: Partial<Post>): QuotePolicy | undefined =>

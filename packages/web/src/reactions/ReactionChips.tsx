@@ -36,7 +36,7 @@ export const ReactionChips = ({ post }: { readonly post: Post }): ReactNode => {
             </a>
           )
           : (
-            <button key={one.name} type="button" aria-pressed={one.me === true} onClick={() => setLike(!one.me && one)}>
+            <button key={one.name} type="button" aria-pressed={one.me} onClick={() => setLike(!one.me && one)}>
               <Counted reaction={one} />
             </button>
           )

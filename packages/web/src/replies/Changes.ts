@@ -8,7 +8,7 @@ import { rulesOf } from "./Rules.ts"
 export const showRules = (queries: QueryClient, first: Post): void => {
   const [before, rules] = [findPost(queries, first.id), rulesOf(first)]
   if (first.inReplyToId || before === undefined || JSON.stringify(rulesOf(before)) === JSON.stringify(rules)) return
-  changePost(queries, first.id, (post) => ({ ...post, ...rules }), true)
+  changePost(queries, first.id, (post) => ({ ...post, ...rules as Partial<Post> }), true)
   reloadThreads(queries)
 }
 

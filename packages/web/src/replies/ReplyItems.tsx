@@ -2,7 +2,7 @@
 import { policies } from "@rookery/domain/posts/Policies"
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
-import { type CallAdmin, useAdmin } from "../api/Admin.ts"
+import { type AnyRequest, useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
@@ -23,7 +23,7 @@ import { useChoiceTexts, useReplyTexts } from "./Texts.ts"
 /** Returns a function that sends a change, and then says `done` or why it failed. `first` begins the thread. */
 const useChangeRules = (first: Post | undefined) => {
   const [api, call, queries, words] = [useApi(), useAdmin(), useQueryClient(), useWords()]
-  const change = async (done: string, ...request: Parameters<CallAdmin>): Promise<void> => {
+  const change = async (done: string, ...request: AnyRequest): Promise<void> => {
     await call(...request)
     say(done)
     if (first === undefined) reloadThreads(queries)

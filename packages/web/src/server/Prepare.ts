@@ -59,7 +59,7 @@ const pictureOf = (post: Post): NonNullable<Head["image"]> => {
   const picture = shownPictures(post).find(({ type }) => type !== "audio" && type !== "unknown")
   const url = picture?.previewUrl ?? picture?.url
   if (picture === undefined || !url) return { url: post.account.avatarStatic, alt: "" }
-  const small = (picture.meta as { readonly small?: { readonly width: number; readonly height: number } } | null)?.small
+  const small = picture.meta?.small
   return {
     url,
     alt: picture.description ?? "",
@@ -80,7 +80,7 @@ const preparePost = async ({ api, params, queries, query, server }: Context): Pr
     description: descriptionOf(shown, 300),
     canonical: server.publicUrl + path,
     publishedAt: shown.createdAt,
-    isHidden: shown.account.noindex === true || shown.visibility !== "public",
+    isHidden: shown.account.noindex || shown.visibility !== "public",
     image: pictureOf(shown)
   })
 }
@@ -104,7 +104,7 @@ const describeAccount = (account: Account, server: ServerFacts): Head => ({
   description: shorten(plainText(account.note), 300) || `${nameOf(account)} on ${server.title}`,
   canonical: server.publicUrl + pathOfAccount(account),
   feed: `${pathOfAccount(account)}.rss`,
-  isHidden: account.noindex === true,
+  isHidden: account.noindex,
   image: { url: account.avatarStatic, alt: "" }
 })
 

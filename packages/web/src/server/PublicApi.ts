@@ -5,7 +5,7 @@ import { createActionProxy, HttpActionDispatcher } from "masto/adapters/action/i
 import { BaseHttp } from "masto/adapters/http/index.js"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import type { HttpRequestParams, HttpResponse } from "masto/interfaces/index.js"
-import type { Api } from "../api/Api.ts"
+import type { Api, Entity } from "../api/Api.ts"
 import { partialHeader } from "../api/Pages.ts"
 import type { ReadPublic } from "./Renderer.ts"
 
@@ -22,7 +22,7 @@ class LocalHttp extends BaseHttp {
     const query = typeof search === "string" ? search : this.#serializer.serialize("querystring", search)
     const { body, isPartial, link, status } = await this.#read(query === "" ? path : `${path}?${query}`)
     const data = this.#serializer.deserialize("json", body)
-    if (status !== 200) throw new MastoHttpError({ statusCode: status, message: (data as { error: string }).error })
+    if (status !== 200) throw new MastoHttpError({ statusCode: status, message: (data as Entity<"Error">).error })
     const headers = new Headers(link === undefined ? {} : { link })
     if (isPartial === true) headers.set(partialHeader, "true")
     return { headers, data: data as T }

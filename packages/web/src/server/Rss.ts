@@ -1,7 +1,7 @@
 /** Writes RSS 2.0. Titles are plain text. The description of an item is HTML, so its texts are escaped twice. */
 import * as Media from "@rookery/domain/media/Media"
 import type { Picture, Post } from "../api/Api.ts"
-import { factsOf, fileOf, isFile } from "../files/Attached.ts"
+import { factsOf, isFile } from "../files/Attached.ts"
 import { isClip } from "../media/Kind.ts"
 import { quotedIn, withoutQuoteLink } from "../quotes/Quoted.ts"
 import { escape } from "./Escape.ts"
@@ -40,7 +40,7 @@ const pictureHtml = ({ description, url }: Picture): string =>
   `<p><img src="${escape(url ?? "")}" alt="${escape(description ?? "")}"></p>`
 
 const fileHtml = (attachment: Picture): string => {
-  const file = fileOf(attachment)!
+  const file = attachment.file!
   return linkTo(attachment.url ?? "", `${file.name} (${factsOf(file, "en")})`)
 }
 

@@ -2,7 +2,7 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
-import type { Account } from "../api/Api.ts"
+import type { Account, Entity } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { relationshipQuery } from "../api/Queries.ts"
 import { PagedList } from "../parts/LongList.tsx"
@@ -21,7 +21,7 @@ const Row = ({ account, kind }: { readonly account: Account; readonly kind: Kind
   const { relations } = words
   const { data: relation } = useQuery(relationshipQuery(useApi(), account.id))
   const change = useChangeRelation(account)
-  const until = (account as { readonly muteExpiresAt?: string | null }).muteExpiresAt
+  const until = (account as Partial<Entity<"MutedAccount">>).muteExpiresAt
   // Somebody who is let out by mistake can be put back, so the row stays.
   const isOn = relation === undefined || (kind === "mutes" ? relation.muting : relation.blocking)
   const toggle = (): void =>

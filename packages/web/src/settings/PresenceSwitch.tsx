@@ -9,10 +9,6 @@ import { Switch } from "../parts/Switch.tsx"
 import { useWords } from "../words/Words.ts"
 import { preferencesOf } from "./Texts.ts"
 
-interface State {
-  readonly visible: boolean
-}
-
 const path = "/api/x/presence"
 const queryKey = ["presence"]
 
@@ -21,7 +17,7 @@ export const PresenceSwitch = (): ReactNode => {
   const texts = preferencesOf(words).privacy
   const call = useAdmin()
   const queries = useQueryClient()
-  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data as State })
+  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data })
   const { isPending, mutate, variables } = useMutation({
     mutationFn: (visible: boolean) => call("PUT", path, { visible }),
     networkMode: "always",

@@ -2,6 +2,7 @@
 import type { Options } from "@rookery/domain/instance/Options"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import { type ServerSettings, serverSettingsQuery, useAdmin } from "../api/Admin.ts"
+import type { Answer } from "../api/Api.ts"
 import { serverOf } from "../instance/ServerTexts.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
@@ -18,8 +19,7 @@ export const useOptions = (): OwnersOptions => {
   const call = useAdmin()
   const queries = useQueryClient()
   const settings = serverSettingsQuery(call)
-  const show = (change: Partial<Options>) => ({ data }: { readonly data: unknown }): void => {
-    const now = data as ServerSettings
+  const show = (change: Partial<Options>) => ({ data: now }: Answer<ServerSettings>): void => {
     const wasOpen = queries.getQueryData(settings.queryKey)?.signUp === "open"
     queries.setQueryData(settings.queryKey, now)
     const needsApproval = change.members_only === true && wasOpen && now.signUp === "approval"

@@ -1,18 +1,14 @@
 /** The viewer's own account, and a way to change it. */
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
-import type { mastodon } from "masto"
-import type { Account } from "../api/Api.ts"
+import type { Account, Entity, Params } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { accountQuery, ownAccountQuery } from "../api/Queries.ts"
 import { saveInOrder } from "../api/Saving.ts"
 import { updateProfile } from "../auth/Accounts.ts"
 
-export type OwnAccount = mastodon.v1.CredentialAccount
+export type OwnAccount = Entity<"CredentialAccount">
 
-/** masto's type lacks what newer servers accept. */
-export type OwnChange = mastodon.rest.v1.UpdateCredentialsParams & { readonly indexable?: boolean } | {
-  readonly source: Pick<OwnAccount["source"], "quotePolicy">
-}
+export type OwnChange = Params<"PATCH", "/api/v1/accounts/update_credentials">
 
 /** Forms read the account again when they open, since another client may have changed it. */
 export const useOwnAccount = (): UseQueryResult<OwnAccount> =>
@@ -47,6 +43,5 @@ export const useChangeOwn = (): (send: () => Promise<OwnAccount>) => Promise<voi
 export const useSaveOwn = (): (change: OwnChange) => Promise<void> => {
   const api = useApi()
   const changeOwn = useChangeOwn()
-  return (change) =>
-    changeOwn(() => api.v1.accounts.updateCredentials(change as mastodon.rest.v1.UpdateCredentialsParams))
+  return (change) => changeOwn(() => api.v1.accounts.updateCredentials(change))
 }

@@ -93,10 +93,10 @@ const SafetyMark = lazy(() => import("../notifications/SafetyMark.tsx"))
 
 const IfSafetyMode = (): ReactNode => {
   const { data: own } = useQuery({ ...ownAccountQuery(useApi()), enabled: false })
-  return own && "safetyModeEndsAt" in own && (
+  return own?.safetyModeEndsAt !== undefined && (
     <Guard failed={null}>
       <Suspense>
-        <SafetyMark endsAt={String(own.safetyModeEndsAt)} />
+        <SafetyMark endsAt={own.safetyModeEndsAt} />
       </Suspense>
     </Guard>
   )

@@ -18,7 +18,7 @@ const Row = ({ confirmed, createdAt, email, id, inviteRequest, ip, username }: F
   const { code, words } = useLocale()
   const { applications: texts } = useSignUpTexts()
   const change = useChange()
-  const decide = (verb: string) => () => void change("POST", `/api/v1/admin/accounts/${id}/${verb}`)
+  const decide = (verb: "approve" | "reject") => () => void change("POST", `/api/v1/admin/accounts/${id}/${verb}`)
   const question = { text: texts.question(username), yes: texts.reject, no: words.cancel }
   const facts = [email, !confirmed && texts.unconfirmed, ip, Times.full(Date.parse(createdAt), code)]
   return (

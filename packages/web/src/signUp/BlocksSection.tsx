@@ -1,10 +1,10 @@
 /** Blocks of mail domains, addresses and networks, for admins. */
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { useInfiniteQuery } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import { type ComponentProps, type ReactNode, useState } from "react"
 import { Split } from "../admin/Panel.tsx"
-import { listQuery, useAdmin } from "../api/Admin.ts"
+import { type AdminItem, listQuery, useAdmin } from "../api/Admin.ts"
+import type { Entity } from "../api/Api.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -14,20 +14,22 @@ import { useLocale, useWords } from "../words/Words.ts"
 import { AddForm, Entry, ExpiryField, TextField, useChange } from "./Parts.tsx"
 import { useSignUpTexts } from "./Texts.ts"
 
-interface ListProps<Block> {
-  readonly path: string
-  readonly describe: (block: Block) => Omit<ComponentProps<typeof Entry>, "children">
+type BlocksPath = `/api/v1/admin/${"canonical_email" | "email_domain" | "ip"}_blocks`
+
+interface ListProps<Path extends BlocksPath> {
+  readonly path: Path
+  readonly describe: (block: AdminItem<Path>) => Omit<ComponentProps<typeof Entry>, "children">
 }
 
-const List = <Block extends { readonly id: string }>({ describe, path }: ListProps<Block>): ReactNode => {
+const List = <Path extends BlocksPath>({ describe, path }: ListProps<Path>): ReactNode => {
   const { blocks: texts } = useSignUpTexts()
   const change = useChange()
-  const query = useInfiniteQuery(listQuery<Block>(useAdmin(), path, {}))
+  const query = useInfiniteQuery(listQuery(useAdmin(), path, {}))
   return (
     <PagedList query={query} empty={<Empty title={texts.empty} />}>
       {(block) => (
         <Entry key={block.id} {...describe(block)}>
-          <button type="button" className="button" onClick={() => void change("DELETE", `${path}/${block.id}`)}>
+          <button type="button" className="button" onClick={() => void change<string>("DELETE", `${path}/${block.id}`)}>
             {texts.remove}
           </button>
         </Entry>
@@ -52,7 +54,7 @@ const Domains = (): ReactNode => {
         </AddForm>
       }
     >
-      <List<mastodon.v1.admin.EmailDomainBlock & { readonly allowWithApproval: boolean }>
+      <List
         path={path}
         describe={({ allowWithApproval, domain, history }) => ({
           title: domain,
@@ -72,11 +74,10 @@ const Addresses = (): ReactNode => {
   const words = useWords()
   const { blocks: texts, email } = useSignUpTexts()
   const call = useAdmin()
-  const [matches, setMatches] = useState<ReadonlyArray<{ readonly id: string }>>([])
+  const [matches, setMatches] = useState<ReadonlyArray<Entity<"CanonicalEmailBlock">>>([])
   const path = "/api/v1/admin/canonical_email_blocks"
   const test = (form: HTMLFormElement): void =>
-    void call("POST", `${path}/test`, Object.fromEntries(new FormData(form))).then(({ data }) => {
-      const found = data as typeof matches
+    void call("POST", `${path}/test`, Object.fromEntries(new FormData(form))).then(({ data: found }) => {
       setMatches(found)
       say(found.length > 0 ? texts.isBlocked : texts.isNotBlocked)
     }, (error: unknown) => say(explainFailure(error, words)))
@@ -94,7 +95,7 @@ const Addresses = (): ReactNode => {
         </AddForm>
       }
     >
-      <List<mastodon.v1.admin.CanonicalEmailBlock>
+      <List
         path={path}
         describe={({ canonicalEmailHash, id }) => ({
           title: `${canonicalEmailHash.slice(0, 12)}…`,
@@ -126,7 +127,7 @@ const Networks = (): ReactNode => {
         </AddForm>
       }
     >
-      <List<mastodon.v1.admin.IpBlock>
+      <List
         path={path}
         describe={({ comment, expiresAt, ip, severity }) => ({
           title: ip,

@@ -11,16 +11,11 @@ import { useWords } from "../words/Words.ts"
 import { TextField } from "./Parts.tsx"
 import { useSignUpTexts } from "./Texts.ts"
 
-interface Addresses {
-  readonly email: string | null
-  readonly unconfirmed_email: string | null
-}
-
 export const Email = (): ReactNode => {
   const words = useWords()
   const { email: texts } = useSignUpTexts()
   const call = useOwnAccount()
-  const { data } = useQuery({ queryKey: ["own account", "email"], queryFn: () => call<Addresses>("GET", "/email") })
+  const { data } = useQuery({ queryKey: ["own account", "email"], queryFn: () => call("GET", "/email") })
   const { isSending, problems, submit } = useConfirmed("/email", (form) => {
     form.reset()
     say(words.saved)

@@ -4,6 +4,7 @@ import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
+import type { Entity, Result } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isAdmin, isModerator } from "../auth/Roles.ts"
 import { InvitedGroups } from "../groups/manage/InvitedGroups.tsx"
@@ -20,27 +21,15 @@ import { LinkButtons } from "./LinkButtons.tsx"
 import { AddForm, Entry, ExpiryField, TextField, useChange } from "./Parts.tsx"
 import { useSignUpTexts } from "./Texts.ts"
 
-interface Invitation {
-  readonly id: string
-  readonly url: string
-  readonly note: string
-  readonly state: "expired" | "revoked" | "suspended" | "used_up" | "valid"
-  readonly uses: number
-  readonly maxUses: number | null
-  readonly expiresAt: string | null
-  readonly username: string | null
-  readonly groupIds: ReadonlyArray<string>
-  readonly joinLink: boolean
-}
+type Invitation = Entity<"Invitation">
 
-interface Permission {
-  readonly allowed: boolean
-  readonly signUp: SignUp.Mode
-}
+type Permission = Result<"GET", "/api/x/invitations/permission">
 
 const ownPath = "/api/x/invitations"
 
-const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly path: string }): ReactNode => {
+type ListPath = "invitations" | typeof ownPath
+
+const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly path: ListPath }): ReactNode => {
   const { expiresAt, groupIds, id, joinLink, maxUses, note, state, url, username, uses } = invitation
   const { code } = useLocale()
   const { invitations: texts, until } = useSignUpTexts()
@@ -73,9 +62,9 @@ const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly p
   )
 }
 
-const List = ({ path }: { readonly path: string }): ReactNode => {
+const List = ({ path }: { readonly path: ListPath }): ReactNode => {
   const { invitations: texts } = useSignUpTexts()
-  const query = useInfiniteQuery(listQuery<Invitation>(useAdmin(), path, {}))
+  const query = useInfiniteQuery(listQuery(useAdmin(), path, {}))
   return (
     <PagedList query={query} empty={<Empty title={texts.empty} />}>
       {(invitation) => <Row key={invitation.id} invitation={invitation} path={path} />}
@@ -117,7 +106,7 @@ export default function InvitationsSection(): ReactNode {
   const own = useOwnAccount()
   const permission = useQuery({
     queryKey: ["admin", "may invite"],
-    queryFn: async () => (await call("GET", `${ownPath}/permission`)).data as Permission,
+    queryFn: async () => (await call("GET", `${ownPath}/permission`)).data,
     staleTime: 0
   })
   return (

@@ -24,11 +24,18 @@ export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
   if (account === undefined) return null
   const { approved, confirmed, email } = account
   const may = Roles.isAtLeast(own, "admin") && Roles.maySanction(own, roleOf(account.role)) && !account.account.group
-  const run = (verb: string, params: object, done: string, refusals: Readonly<Record<number, string>>) => (): void =>
-    void call("POST", `accounts/${id}/${verb}`, params).then(() => say(done), (error: unknown) => {
-      const status = error instanceof MastoHttpError ? error.statusCode : 0
-      say(status === 403 ? setup.notForRole : refusals[status] ?? explainFailure(error, words))
-    })
+  const run =
+    (
+      verb: "confirm" | "send_password_reset",
+      params: object,
+      done: string,
+      refusals: Readonly<Record<number, string>>
+    ) =>
+    (): void =>
+      void call("POST", `accounts/${id}/${verb}`, params).then(() => say(done), (error: unknown) => {
+        const status = error instanceof MastoHttpError ? error.statusCode : 0
+        say(status === 403 ? setup.notForRole : refusals[status] ?? explainFailure(error, words))
+      })
   const confirm = run("confirm", { email }, texts.confirmed, { 409: texts.otherAddress })
   const reset = run("send_password_reset", {}, texts.linkSent, {
     409: texts.noAddress,

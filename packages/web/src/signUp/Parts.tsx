@@ -1,14 +1,14 @@
 /** What the lists of invitations, applications and blocks share. */
 import "../styles/signUp.css"
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
-import { type CallAdmin, useAdmin } from "../api/Admin.ts"
+import { type SendChange, useAdmin } from "../api/Admin.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useLocale, useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
 /** Calls a route. A refusal is shown, and the result is then false. */
-export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<boolean> => {
+export const useChange = (): SendChange => {
   const words = useWords()
   const call = useAdmin()
   return (...request) =>

@@ -1,9 +1,8 @@
 /** Says which loaded data a live event makes stale. An event that is not listed here makes everything stale. */
 import type { QueryClient } from "@tanstack/react-query"
-import type { mastodon } from "masto"
-import type { Account } from "../api/Api.ts"
+import type { Account, Entity } from "../api/Api.ts"
 import { findPost } from "../api/Cache.ts"
-import type { Live, Signal } from "../api/Causes.ts"
+import type { Live, LiveEvent, Signal } from "../api/Causes.ts"
 import {
   type Change,
   chats,
@@ -26,8 +25,8 @@ const followers = [["relationship"], ["account"], ["own-account"], ["people"], [
 /** A post of the viewer may have been scheduled until now. */
 const scheduled = ["scheduled"]
 
-const afterNotification = (notification: mastodon.v1.Notification): Change => {
-  if ("important" in notification) return only(...inbox, ["groups"], ["posts", "important"])
+const afterNotification = (notification: Entity<"Notification">): Change => {
+  if (notification.important !== undefined) return only(...inbox, ["groups"], ["posts", "important"])
   switch (notification.type as string) {
     // The event has the new count.
     case "favourite":
@@ -59,7 +58,7 @@ const afterNotification = (notification: mastodon.v1.Notification): Change => {
 const afterUndo = only(["notifications"], ["notified"], chats, postContents, ["posts", "quotes"], ...followers)
 
 /** `useLive.ts` copies what an event carries into the cache. The result names only what the event lacks. */
-const changeAfter = (queries: QueryClient, event: mastodon.streaming.Event): Change => {
+const changeAfter = (queries: QueryClient, event: LiveEvent): Change => {
   if (event.event === "notification") return afterNotification(event.payload)
   if (event.event === "update") {
     const { acct, id } = event.payload.account
@@ -72,11 +71,10 @@ const changeAfter = (queries: QueryClient, event: mastodon.streaming.Event): Cha
     const author = findPost(queries, event.payload)?.account
     return author === undefined ? only() : only(["account", author.acct.toLowerCase()])
   }
+  if (event.event === "status.reactions") return only(["people", { id: event.payload.statusId }])
   switch (event.event as string) {
     case "pong":
       return only()
-    case "status.reactions":
-      return only(["people", { id: (event.payload as unknown as { readonly statusId: string }).statusId }])
     case "announcement":
     case "announcement.delete":
       return only(["instance", "announcements"])
@@ -92,7 +90,7 @@ const changeAfter = (queries: QueryClient, event: mastodon.streaming.Event): Cha
 }
 
 /** A message from somebody in an open chat never waits. */
-const isForOpenChat = (queries: QueryClient, event: mastodon.streaming.Event): boolean => {
+const isForOpenChat = (queries: QueryClient, event: LiveEvent): boolean => {
   const sender = event.event === "conversation"
     ? event.payload.lastStatus?.account
     : event.event === "notification" && event.payload.status?.visibility === "direct" && event.payload.account

@@ -36,7 +36,7 @@ const showMatches = (queries: QueryClient, list: Query, page: ReadonlyArray<Post
   const loaded = entriesOf(queries, list)
   for (const entry of page) {
     if (!loaded.some((copy) => copy.id === entry.id && matchesOf(copy) !== matchesOf(entry))) continue
-    const { filtered = [], id } = entry.reblog ?? entry
+    const { filtered, id } = entry.reblog ?? entry
     changeIn(queries, list.queryKey, id, (copy) => ({ ...copy, filtered }))
   }
 }

@@ -3,9 +3,10 @@
  * catch up then.
  */
 import { ownKinds } from "@rookery/domain/notifications/Notification"
-import type { mastodon } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
+import type { Post } from "../api/Api.ts"
 import * as Backoff from "../api/Backoff.ts"
+import type { LiveEvent } from "../api/Causes.ts"
 import { busySeconds, waitAfter } from "../api/Errors.ts"
 import { groupOf } from "../groups/Group.ts"
 import { checkNetwork } from "../offline/Network.ts"
@@ -15,7 +16,7 @@ const supported = ownKinds.map((kind) => `&supported_types[]=${kind}`).join("")
 
 const serializer = new SerializerNativeImpl()
 
-const eventOf = (text: string): mastodon.streaming.Event => {
+const eventOf = (text: string): LiveEvent => {
   const { event, payload, stream = [] } = JSON.parse(text) as {
     readonly event?: string
     readonly payload?: string
@@ -23,15 +24,15 @@ const eventOf = (text: string): mastodon.streaming.Event => {
   }
   // The id of a deleted post is too large for a number.
   const content = event === "delete" || payload === undefined ? payload : serializer.deserialize("json", payload)
-  return { event, stream, payload: content } as mastodon.streaming.Event
+  return { event, stream, payload: content } as LiveEvent
 }
 
 /** The group whose page is on the screen. Edits and deletions of its posts arrive like all others. */
 interface Watcher {
   readonly id: string
-  readonly onPost: (post: mastodon.v1.Status) => void
+  readonly onPost: (post: Post) => void
   /** Gets every event of its stream, after the rest of the app. */
-  readonly onChange?: (event: mastodon.streaming.Event) => void
+  readonly onChange?: (event: LiveEvent) => void
   /** Runs whenever its stream begins, to load what was missed. */
   readonly onOpen: () => void
   /** Runs if the server refuses or ends the stream, as for somebody who was removed. */
@@ -89,7 +90,7 @@ const partialRepeatsMax = 8
 export const listen = (
   token: string,
   loadMissed: (isRepeated: boolean) => Promise<unknown>,
-  onEvent: (event: mastodon.streaming.Event) => void,
+  onEvent: (event: LiveEvent) => void,
   openMillisMax?: number,
   onRefused?: () => void
 ): () => void => {
@@ -117,7 +118,7 @@ export const listen = (
   }
   repeatCurrent = repeat
   const openTimer = openMillisMax === undefined ? undefined : setTimeout(() => catchUp(0), openMillisMax)
-  const receive = (event: mastodon.streaming.Event): void => {
+  const receive = (event: LiveEvent): void => {
     // An error names neither an event nor its stream.
     if (event.event === undefined) watcher?.onRefused()
     else if (event.event !== "update" || !event.stream.includes("group")) onEvent(event)

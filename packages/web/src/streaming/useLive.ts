@@ -3,18 +3,17 @@
  * connection.
  */
 import { type QueryClient, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
 import { addReply, changePost, removeIfHidden, removePost, withLoadedPosts } from "../api/Cache.ts"
-import { report } from "../api/Causes.ts"
+import { type LiveEvent, report } from "../api/Causes.ts"
 import { busySeconds } from "../api/Errors.ts"
 import { showNotified } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
 import { setBehind } from "../offline/Busy.ts"
 import { onNewWorker } from "../offline/Copies.ts"
 import { isOnline, onNetworkChange } from "../offline/Network.ts"
-import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
+import { reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
 import { catchUp, catchUpWithStream, whenOpened } from "../timelines/CatchUp.ts"
@@ -23,13 +22,7 @@ import { addWaiting } from "../timelines/Waiting.ts"
 import { gap } from "./Gaps.ts"
 import { catchUpLater, listen } from "./Stream.ts"
 
-interface ChangedReactions {
-  readonly statusId: string
-  readonly favouritesCount: number
-  readonly reactions: ReadonlyArray<Reaction>
-}
-
-const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
+const receive = (queries: QueryClient, event: LiveEvent): void => {
   report(event)
   if (event.event === "update") {
     addWaiting(queries, home, [event.payload])
@@ -41,20 +34,20 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
       ...before,
       ...post,
       reactions: reactionsOf(withCounts(before, reactionsOf(post))),
-      favourited: before.favourited ?? null,
-      reblogged: before.reblogged ?? null,
-      bookmarked: before.bookmarked ?? null
+      favourited: before.favourited,
+      reblogged: before.reblogged,
+      bookmarked: before.bookmarked
     }))
     removeIfHidden(queries, post)
-  } else if (event.event as string === "status.reactions") {
-    const { favouritesCount, reactions, statusId } = event.payload as unknown as ChangedReactions
+  } else if (event.event === "status.reactions") {
+    const { favouritesCount, reactions, statusId } = event.payload
     changePost(queries, statusId, (post) => withCounts({ ...post, favouritesCount }, reactions))
   } else if (event.event === "delete") {
     removePost(queries, event.payload)
   } else if (event.event === "notification") {
     const { payload } = event
     showNotified(queries, payload)
-    if (payload.type === "mention") addReply(queries, payload.status)
+    if (payload.type === "mention" && payload.status) addReply(queries, payload.status)
   }
 }
 

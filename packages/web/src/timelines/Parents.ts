@@ -20,7 +20,7 @@ const parentsMax = 1_000
 const none: ReadonlyArray<Post> = []
 
 export const mayShow = (post: Post): boolean =>
-  isForHome(post) && !wasDeleted(post) && post.filtered?.some(({ filter }) => filter.filterAction === "hide") !== true
+  isForHome(post) && !wasDeleted(post) && !post.filtered.some(({ filter }) => filter.filterAction === "hide")
 
 export const readParents = async (api: Api, ids: ReadonlyArray<string>): Promise<ReadonlyArray<Post>> => {
   const batches = Map.groupBy(ids, (_, i) => Math.floor(i / idsMax)).values()

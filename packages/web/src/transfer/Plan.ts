@@ -1,5 +1,5 @@
 /** What a file contains, and what can be done with it. People see this before anything changes. */
-import type { mastodon } from "masto"
+import type { Params } from "../api/Api.ts"
 
 export type Action = "follow" | "block" | "mute" | "list" | "bookmark" | "like" | "hashtag" | "note" | "filter"
 
@@ -26,7 +26,7 @@ export interface Entry {
   /** The title of a list. */
   readonly list?: string
   readonly note?: string
-  readonly filter?: mastodon.rest.v2.CreateFilterParams
+  readonly filter?: Params<"POST", "/api/v2/filters">
   /** Ids of the posts that the filter names. */
   readonly posts?: ReadonlyArray<string>
 }

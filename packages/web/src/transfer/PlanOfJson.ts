@@ -3,7 +3,7 @@
  * Mastodon's, likes, bookmarks and filters.
  */
 import * as IsoTime from "@rookery/domain/text/IsoTime"
-import type { mastodon } from "masto"
+import type { Params } from "../api/Api.ts"
 import { isHere, personIn, postIn } from "./Addresses.ts"
 import { type Action, type Content, type Entry, OtherJson, type Plan, suggestedBy } from "./Plan.ts"
 
@@ -39,7 +39,7 @@ const filterIn: ReadItem = ({ action, context, expires_at: end, statuses, title,
   if (keywords.length + posts.length === 0 && named.length > 0) return "elsewhere"
   const keywordsAttributes = keywords.map(({ keyword, whole_word: wholeWord }) => ({ keyword, wholeWord }))
   const filterAction = more["filter_action"] ?? action
-  const filter = { title, context, filterAction, expiresIn, keywordsAttributes } as mastodon.rest.v2.CreateFilterParams
+  const filter = { title, context, filterAction, expiresIn, keywordsAttributes } as Params<"POST", "/api/v2/filters">
   return { name: title, filter, ...posts.length > 0 && { posts } }
 }
 

@@ -51,10 +51,10 @@ export const makeSteps = (api: Api): Readonly<Record<Action, Step>> => {
       await api.v1.lists.$select(listId).accounts.create({ accountIds: [id] })
     },
     bookmark: async ({ name }) => {
-      if ((await post(name).fetch()).bookmarked !== true) await post(name).bookmark()
+      if (!(await post(name).fetch()).bookmarked) await post(name).bookmark()
     },
     like: async ({ name }) => {
-      if ((await post(name).fetch()).favourited !== true) await post(name).favourite()
+      if (!(await post(name).fetch()).favourited) await post(name).favourite()
     },
     hashtag: async ({ name }) => void await api.v1.tags.$select(name).follow(),
     note: async ({ name, note }) => {
@@ -63,8 +63,8 @@ export const makeSteps = (api: Api): Readonly<Record<Action, Step>> => {
       await person(now.id).note.create({ comment: note! })
     },
     filter: async ({ filter, name, posts = [] }) => {
-      const wordsOf = (keywords: ReadonlyArray<{ readonly keyword?: string | null }>): string =>
-        JSON.stringify(keywords.map(({ keyword }) => keyword ?? "").sort())
+      const wordsOf = (keywords: ReadonlyArray<{ readonly keyword?: string | null | undefined } | null>): string =>
+        JSON.stringify(keywords.map((one) => one?.keyword ?? "").sort())
       const wanted = wordsOf(filter!.keywordsAttributes ?? [])
       const { id, statuses } =
         (await api.v2.filters.list()).find(({ keywords, title }) => title === name && wordsOf(keywords) === wanted) ??

@@ -15,7 +15,7 @@ import { type Delivery, type Hook, queryKey, refreshMillis, useWebhookTexts } fr
 interface SendProps {
   readonly hook: Hook
   /** Below the hook's path. */
-  readonly route: string
+  readonly route: "ping" | "repeat_failed" | `deliveries/${string}/repeat`
   readonly label: string
 }
 
@@ -60,7 +60,7 @@ const Row = ({ delivery, hook }: { readonly delivery: Delivery; readonly hook: H
 export const Deliveries = ({ hook }: { readonly hook: Hook }): ReactNode => {
   const texts = useWebhookTexts()
   const [state, setState] = useState("")
-  const list = listQuery<Delivery>(useAdmin(), `webhooks/${hook.id}/deliveries`, state === "" ? {} : { state })
+  const list = listQuery(useAdmin(), `webhooks/${hook.id}/deliveries`, state === "" ? {} : { state })
   const query = useInfiniteQuery({
     ...list,
     queryKey: [...queryKey, hook.id, state],

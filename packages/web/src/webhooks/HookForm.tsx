@@ -2,6 +2,7 @@
 import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { type ReactNode, useState } from "react"
 import { NewSecret } from "../admin/NewSecret.tsx"
+import type { Entity } from "../api/Api.ts"
 import { Field, Form, useChange } from "../community/admin/Editing.tsx"
 import { useWords } from "../words/Words.ts"
 import { type Hook, useWebhookTexts } from "./Hook.ts"
@@ -45,9 +46,9 @@ export const NewHook = ({ close }: { readonly close: () => void }): ReactNode =>
   const texts = useWebhookTexts()
   const change = useChange()
   const [isPrivate, setPrivate] = useState(false)
-  const [made, setMade] = useState<{ readonly secret: string }>()
+  const [made, setMade] = useState<Entity<"WebhookWithSecret">>()
   const save = async (fields: FormData): Promise<void> =>
-    setMade((await change("POST", "webhooks", { ...choicesOf(fields), private: isPrivate })).data as typeof made)
+    setMade((await change("POST", "webhooks", { ...choicesOf(fields), private: isPrivate })).data)
   return made !== undefined ? <NewSecret secret={made.secret} close={close} /> : (
     <div className="dialog-body">
       <Form action={texts.add} save={save}>

@@ -5,6 +5,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { NewSecret } from "../admin/NewSecret.tsx"
 import { useAdmin } from "../api/Admin.ts"
+import type { Answer, Entity } from "../api/Api.ts"
 import { DeleteButton, Tool, useChange, useSayProblem } from "../community/admin/Editing.tsx"
 import { ask } from "../parts/Ask.tsx"
 import { openDialog } from "../parts/Dialogs.tsx"
@@ -20,8 +21,8 @@ const RotateButton = ({ hook }: { readonly hook: Hook }): ReactNode => {
   const { code, words } = useLocale()
   const texts = useWebhookTexts()
   const [change, sayProblem] = [useChange(), useSayProblem()]
-  const show = ({ data }: { readonly data: unknown }): void =>
-    openDialog(texts.rotate, (close) => <NewSecret secret={(data as { secret: string }).secret} close={close} />)
+  const show = ({ data }: Answer<Entity<"WebhookWithSecret">>): void =>
+    openDialog(texts.rotate, (close) => <NewSecret secret={data.secret} close={close} />)
   const question = { text: texts.confirmRotate(overlapHours.toLocaleString(code)), yes: texts.rotate, no: words.cancel }
   const rotate = (): void =>
     ask(question, () => void change("POST", `webhooks/${hook.id}/rotate`).then(show, sayProblem))
@@ -72,7 +73,7 @@ export default function WebhooksSection({ query }: { readonly query: URLSearchPa
   const call = useAdmin()
   const all = useQuery({
     queryKey,
-    queryFn: async () => (await call("GET", "webhooks")).data as ReadonlyArray<Hook>,
+    queryFn: async () => (await call("GET", "webhooks")).data,
     staleTime: 0,
     refetchInterval: refreshMillis
   })

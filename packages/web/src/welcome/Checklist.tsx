@@ -2,7 +2,7 @@
 import "../styles/welcome.css"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { useAdmin } from "../api/Admin.ts"
+import { type AdminResult, useAdmin } from "../api/Admin.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
@@ -26,12 +26,7 @@ const steps = Object.keys({ ...pages, ...guides }) as ReadonlyArray<Step>
 
 const isGuided = (step: Step): step is Guided => step in guides
 
-interface State {
-  readonly shown: boolean
-  readonly membersOnly: boolean
-  readonly command: string
-  readonly done: Readonly<Record<Step, boolean>>
-}
+type State = AdminResult<"GET", "checklist">
 
 const queryKey = ["admin", "checklist"]
 
@@ -71,7 +66,7 @@ export default function Checklist(): ReactNode {
   // Steps are done on other pages and in a terminal, so each return to Home or to the tab asks again.
   const { data } = useQuery({
     queryKey,
-    queryFn: async () => (await call("GET", "checklist")).data as State,
+    queryFn: async () => (await call("GET", "checklist")).data,
     staleTime: 0,
     refetchOnWindowFocus: ({ state }) => state.data?.shown === true
   })

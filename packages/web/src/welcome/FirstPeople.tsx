@@ -20,7 +20,7 @@ const readActivePeople = async (api: Api): Promise<ReadonlyArray<Account>> => {
     api.v1.directory.list({ order: "active", limit: 2 * longLength }),
     api.v1.timelines.public.list({ limit: longLength })
   ])
-  const authors = posts.map(({ account }) => account).filter(({ discoverable }) => discoverable === true)
+  const authors = posts.map(({ account }) => account).filter(({ discoverable }) => discoverable)
   return [...new Map([...listed, ...authors].map((account) => [account.id, account])).values()]
 }
 

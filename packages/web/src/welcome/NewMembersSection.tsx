@@ -50,7 +50,7 @@ const Chosen = ({ ids, onChange }: ListProps): ReactNode => {
           if (account === undefined) {
             return !query.isPlaceholderData && <p key={id} className="setting setting-line">{texts.gone}{remove}</p>
           }
-          const note = account.discoverable === true ? {} : { reason: texts.hidden }
+          const note = account.discoverable ? {} : { reason: texts.hidden }
           return <PersonRow key={id} account={account} {...note}>{remove}</PersonRow>
         })}
     </Loaded>

@@ -47,10 +47,9 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
     pictureTypes: media.supportedMimeTypes,
     clipBytes: media.videoSizeLimit,
     convertsClips: media.supportedMimeTypes.includes("video/webm"),
-    // The types of the client have none of these.
-    fileKinds: (media as { readonly fileKinds?: ReadonlyArray<Kind> }).fileKinds ?? [],
-    fileBytes: (media as { readonly fileSizeLimit?: number }).fileSizeLimit ?? 0,
-    descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ??
+    fileKinds: media.fileKinds ?? [],
+    fileBytes: media.fileSizeLimit ?? 0,
+    descriptionCharacters: media.descriptionLimit ??
       usual.descriptionCharacters,
     options: polls.maxOptions,
     optionCharacters: polls.maxCharactersPerOption

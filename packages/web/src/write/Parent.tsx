@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { Name } from "../community/CustomEmoji.tsx"
 import { withEmoji } from "../community/EmojiHtml.ts"
-import { fileOf, isFile } from "../files/Attached.ts"
+import { isFile } from "../files/Attached.ts"
 import { kindOf } from "../media/Kind.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { directionOf, directionOfHtml, withDirections } from "../posts/Direction.ts"
@@ -22,7 +22,7 @@ const Previews = (
         isCovered || !one.previewUrl
           ? <span key={one.id} className="quiet">{kindOf(one, words)}</span>
           : isFile(one)
-          ? <bdi key={one.id} className="quiet">{fileOf(one)!.name}</bdi>
+          ? <bdi key={one.id} className="quiet">{one.file!.name}</bdi>
           : <img key={one.id} src={one.previewUrl} alt={one.description || kindOf(one, words)} />
       )}
     </div>

@@ -1,5 +1,5 @@
 /** What the pages for writing read from the API. */
-import type { Failure } from "@rookery/domain/posts/ScheduleFailures"
+import type { ScheduledStatus } from "@rookery/client/Api"
 import { type QueryClient, queryOptions, useQuery } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -7,7 +7,7 @@ import { findPost } from "../api/Cache.ts"
 import { type Cursor, nextOf } from "../api/Pages.ts"
 import { instanceQuery, ownAccountQuery, postQuery } from "../api/Queries.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
-import { type Draft, draftOf, formatOfStored, pictureOf, type Visibility, writtenText } from "./drafts/Draft.ts"
+import { type Draft, draftOf, formatOfStored, pictureOf, writtenText } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 
 /** The author's defaults for posts. They are a part of the own account, which the app reads at its start. */
@@ -25,20 +25,8 @@ export const useHasSettings = (): boolean => {
   return [preferences, instance, groups].every(({ data, isFetched }) => data !== undefined || isFetched)
 }
 
-export interface ScheduledPost {
-  readonly id: string
-  readonly scheduled_at: string
-  readonly failure?: { readonly code: Failure }
-  readonly params: {
-    readonly text: string
-    readonly spoiler_text: string
-    readonly in_reply_to_id: string | null
-    readonly visibility: Visibility
-    readonly group_id?: string
-  }
-  readonly media_attachments: ReadonlyArray<
-    { readonly id: string; readonly preview_url: string; readonly description: string | null }
-  >
+export type ScheduledPost = Omit<ScheduledStatus, "params"> & {
+  readonly params: Omit<ScheduledStatus["params"], "in_reply_to_id"> & { readonly in_reply_to_id: string | null }
 }
 
 /** Most scheduled posts in one answer. */
@@ -88,26 +76,6 @@ export const editedQuery = (api: Api, id: string) =>
     gcTime: 0
   })
 
-/** Parameters of a scheduled post that the types of the client lack. */
-interface ScheduledParams {
-  readonly text: string
-  readonly spoilerText: string
-  readonly sensitive: boolean
-  readonly visibility: Visibility
-  readonly language: string | null
-  readonly inReplyToId: string | null
-  readonly groupId?: string
-  readonly quotedStatusId: string | null
-  readonly quoteApprovalPolicy: Draft["quotePolicy"]
-  readonly replyPolicy?: Draft["replyPolicy"]
-  readonly poll: {
-    readonly options: ReadonlyArray<string>
-    readonly expiresIn: number
-    readonly multiple: boolean
-    readonly hideTotals: boolean
-  } | null
-}
-
 /** A scheduled post as a draft. */
 export const rescheduledQuery = (api: Api, id: string) =>
   queryOptions({
@@ -115,7 +83,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
     queryFn: async (): Promise<Draft> => {
       const { mediaAttachments, params, scheduledAt } = await api.v1.scheduledStatuses.$select(id).fetch()
       const { groupId, language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, visibility } =
-        params as unknown as ScheduledParams
+        params
       return {
         text: writtenText(params),
         format: formatOfStored(params, writtenText(params)),
@@ -127,7 +95,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
         group: groupId,
         quote: quotedStatusId ?? undefined,
         quotePolicy: quoteApprovalPolicy,
-        replyPolicy: (params as unknown as ScheduledParams).replyPolicy,
+        replyPolicy: params.replyPolicy,
         poll: poll === null
           ? undefined
           : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },

@@ -6,8 +6,8 @@ import type { Code } from "@rookery/domain/errors/ErrorCodes"
 import { contentTypes } from "@rookery/domain/formatting/Formats"
 import { diskFull } from "@rookery/domain/media/SpaceRefusals"
 import type { QueryClient } from "@tanstack/react-query"
-import { type mastodon, MastoHttpError } from "masto"
-import type { Api, Post } from "../api/Api.ts"
+import { MastoHttpError } from "masto"
+import type { Api, Entity, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
 import { busySeconds, unlessMissing, waitAfter } from "../api/Errors.ts"
 import { showQuoted } from "../api/Freshness.ts"
@@ -40,11 +40,9 @@ const describe = async (api: Api, pictures: ReadonlyArray<DraftPicture>): Promis
   )
 }
 
-/** The client has one type for posts with pictures and another for those without. This is either. */
 const parametersOf = (draft: Draft) => {
   const format = formatSent(draft, draft.text)
-  const fields = { ...fieldsOf(draft, Date.now()), ...format && { contentType: contentTypes[format] } }
-  return fields as unknown as mastodon.rest.v1.CreateStatusParams
+  return { ...fieldsOf(draft, Date.now()), ...format && { contentType: contentTypes[format] } }
 }
 
 const parametersOfNew = (draft: Draft, replyTo: string | undefined) => {
@@ -54,7 +52,7 @@ const parametersOfNew = (draft: Draft, replyTo: string | undefined) => {
   return { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : { inReplyToId: replyTo }) }
 }
 
-export type Scheduled = Pick<mastodon.v1.ScheduledStatus, "id" | "scheduledAt">
+export type Scheduled = Pick<Entity<"ScheduledStatus">, "id" | "scheduledAt">
 
 /** Publishes a new post, or schedules it. Only `SendOnce.ts` may call it. */
 export const create = async (api: Api, draft: Draft, { replyTo }: Target, key: string): Promise<Post | Scheduled> => {
@@ -80,7 +78,7 @@ export const editScheduled = async (api: Api, draft: Draft, { replyTo }: Target,
   // The server refuses a near time even if it is the post's own, and the field for the time has no seconds.
   const sent = keepsTime(draft, Date.now()) ? { ...draft, scheduledAt: undefined } : draft
   const fields = { ...cleared, ...parametersOfNew(sent, replyTo) }
-  return api.v1.scheduledStatuses.$select(id).update(fields as never)
+  return api.v1.scheduledStatuses.$select(id).update(fields)
 }
 
 /** Saves a new version of a post. */
@@ -93,7 +91,7 @@ export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
       description: picture.description,
       focus: focusText(picture.focus)
     }))
-  } as mastodon.rest.v1.UpdateStatusParams)
+  })
 
 const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: number): void => {
   if (inReplyToId) {
@@ -124,8 +122,7 @@ export const remove = async (
   post: Post,
   params?: { readonly deleteMedia: true }
 ): Promise<void> => {
-  // masto sends parameters, but has no type for this one.
-  const deleted = await api.v1.statuses.$select(post.id).remove(params as undefined)
+  const deleted = await api.v1.statuses.$select(post.id).remove(params)
   changePost(queries, post.id, () => undefined)
   countReply(queries, post, -1)
   removeFromThreads(queries, post.id)

@@ -1,5 +1,6 @@
 /** Admins write announcements. */
 import type { ReactNode } from "react"
+import type { Entity } from "../../api/Api.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useNow } from "../../parts/Time.tsx"
 import { directionOfHtml } from "../../posts/Direction.ts"
@@ -9,11 +10,10 @@ import { community } from "../../words/en/community.ts"
 import * as Times from "../../words/Times.ts"
 import { useLocale } from "../../words/Words.ts"
 import { withEmoji } from "../EmojiHtml.ts"
-import type { Announcement } from "../Queries.ts"
 import { DeleteButton, EditButton, Field, Form, useAdminList, useChange } from "./Editing.tsx"
 import { MarkdownField } from "./MarkdownField.tsx"
 
-type Written = Announcement & { readonly text: string; readonly contentType?: string }
+type Written = Entity<"AdminAnnouncement">
 
 /** A field of the type `datetime-local` has the browser's time, without an offset. */
 const localOf = (time: string | null | undefined): string => {
@@ -120,7 +120,7 @@ export default function AnnouncementsSection(): ReactNode {
           <Fields />
         </Form>
       </section>
-      <Loaded query={useAdminList<Written>("announcements")}>
+      <Loaded query={useAdminList("announcements")}>
         {(all) => <ul>{all.map((one) => <Row key={one.id} written={one} />)}</ul>}
       </Loaded>
     </>

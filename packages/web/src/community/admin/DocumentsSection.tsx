@@ -1,6 +1,7 @@
 /** Admins write the about page, the privacy policy and the terms. */
 import { dayOf, type Kind, kinds, paths } from "@rookery/domain/community/Documents"
 import type { ReactNode } from "react"
+import type { Entity } from "../../api/Api.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useNow } from "../../parts/Time.tsx"
 import { useTexts } from "../../words/Areas.ts"
@@ -10,11 +11,7 @@ import { useLocale } from "../../words/Words.ts"
 import { DeleteButton, Field, Form, useAdminList, useChange } from "./Editing.tsx"
 import { MarkdownField } from "./MarkdownField.tsx"
 
-interface Version {
-  readonly effectiveDate: string
-  readonly text: string
-  readonly updatedAt: string
-}
+type Version = Entity<"DocumentVersion">
 
 /** The form begins with the newest version. One that does not apply yet keeps its date. */
 const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: ReadonlyArray<Version> }): ReactNode => {
@@ -60,7 +57,7 @@ const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: Re
 
 const Document = ({ kind }: { readonly kind: Kind }): ReactNode => (
   <section className="setting">
-    <Loaded query={useAdminList<Version>(`documents/${kind}`)}>
+    <Loaded query={useAdminList<`documents/${string}`>(`documents/${kind}`)}>
       {(versions) => <Editor kind={kind} versions={versions} />}
     </Loaded>
   </section>

@@ -2,7 +2,7 @@
 import "../../styles/community.css"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
-import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
+import { type AdminResult, type CallAdmin, useAdmin } from "../../api/Admin.ts"
 import { whenFresh } from "../../api/Reloading.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { openDialog } from "../../parts/Dialogs.tsx"
@@ -13,11 +13,11 @@ import { useTexts } from "../../words/Areas.ts"
 import { community } from "../../words/en/community.ts"
 import { useWords } from "../../words/Words.ts"
 
-export const useAdminList = <A,>(path: string): UseQueryResult<ReadonlyArray<A>> => {
+export const useAdminList = <Path extends string>(path: Path): UseQueryResult<AdminResult<"GET", Path>> => {
   const call = useAdmin()
   return useQuery({
     queryKey: ["admin", "community", path],
-    queryFn: async () => (await call("GET", path)).data as ReadonlyArray<A>,
+    queryFn: async () => (await call("GET", path)).data,
     staleTime: 0
   })
 }

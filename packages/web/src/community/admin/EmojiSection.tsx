@@ -1,6 +1,6 @@
 /** Admins upload and sort custom emoji. */
-import type { mastodon } from "masto"
 import type { ReactNode } from "react"
+import type { Entity } from "../../api/Api.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
@@ -8,7 +8,7 @@ import { community } from "../../words/en/community.ts"
 import { DeleteButton, EditButton, Field, useAdminList, useChange } from "./Editing.tsx"
 import { NewEmoji } from "./NewEmoji.tsx"
 
-type Emoji = mastodon.v1.CustomEmoji
+type Emoji = Entity<"CustomEmoji">
 
 const Row = ({ emoji: { category, shortcode, staticUrl, visibleInPicker } }: { readonly emoji: Emoji }): ReactNode => {
   const texts = useTexts("community", community).emoji
@@ -38,7 +38,7 @@ const Row = ({ emoji: { category, shortcode, staticUrl, visibleInPicker } }: { r
 export default function EmojiSection(): ReactNode {
   const texts = useTexts("admin", admin).emoji
   return (
-    <Loaded query={useAdminList<Emoji>("emoji")}>
+    <Loaded query={useAdminList("emoji")}>
       {(all) => (
         <>
           <section className="setting">

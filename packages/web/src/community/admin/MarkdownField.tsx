@@ -13,7 +13,7 @@ import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
 import { community } from "../../words/en/community.ts"
 import { useWords } from "../../words/Words.ts"
-import { type Emoji, withEmoji } from "../EmojiHtml.ts"
+import { withEmoji } from "../EmojiHtml.ts"
 import { type Format, formatted } from "./Formatting.ts"
 
 type Kind = "announcement" | "document"
@@ -25,11 +25,7 @@ const Preview = ({ kind, text }: { readonly kind: Kind; readonly text: string })
   const settled = useSettled(text)
   const { data, error } = useQuery({
     queryKey: ["preview", kind, settled],
-    queryFn: async () =>
-      (await call("POST", "preview", { kind, text: settled })).data as {
-        content: string
-        emojis: ReadonlyArray<Emoji>
-      },
+    queryFn: async () => (await call("POST", "preview", { kind, text: settled })).data,
     enabled: settled.trim() !== "",
     placeholderData: keepPreviousData,
     gcTime: 0

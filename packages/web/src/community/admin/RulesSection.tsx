@@ -1,8 +1,8 @@
 /** Admins write and order the rules. */
 import arrowUp from "@phosphor-icons/core/assets/regular/arrow-up.svg?raw"
-import type { mastodon } from "masto"
 import type { ReactNode } from "react"
 import { Split } from "../../admin/Panel.tsx"
+import type { Entity } from "../../api/Api.ts"
 import { Drawing } from "../../parts/Icon.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { Empty } from "../../parts/States.tsx"
@@ -11,7 +11,7 @@ import { admin } from "../../words/en/admin.ts"
 import { community } from "../../words/en/community.ts"
 import { DeleteButton, EditButton, Field, Form, useAdminList, useChange, useSayProblem } from "./Editing.tsx"
 
-type Rule = mastodon.v1.Rule
+type Rule = Entity<"Rule">
 
 const Fields = ({ rule }: { readonly rule?: Rule }): ReactNode => {
   const texts = useTexts("community", community).rules
@@ -62,7 +62,7 @@ export default function RulesSection(): ReactNode {
         </section>
       }
     >
-      <Loaded query={useAdminList<Rule>("rules")}>
+      <Loaded query={useAdminList("rules")}>
         {(rules) =>
           rules.length === 0
             ? <Empty title={none} />

@@ -1,15 +1,9 @@
 /** What the app reads about the important posts of a group. */
 import { infiniteQueryOptions, queryOptions, useQuery } from "@tanstack/react-query"
 import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
-import type { Account, Post } from "../../api/Api.ts"
+import type { Account, Entity, Post } from "../../api/Api.ts"
 import { type Cursor, nextOf, type Page, partialOf } from "../../api/Pages.ts"
 import { groupsRoute } from "../useChange.ts"
-
-/** It has the shape of a search's results, so likes, edits and deletions find its posts (`api/Cache.ts`). */
-interface Answer {
-  readonly important: ReadonlyArray<{ readonly statusId: string; readonly acknowledged: boolean }>
-  readonly statuses: Array<Post>
-}
 
 export interface Important {
   readonly post: Post
@@ -18,11 +12,14 @@ export interface Important {
 
 export const importantKey = (group: string): ReadonlyArray<string> => ["posts", "important", group]
 
-/** Somebody who has muted the group gets no notification. So the app also asks, while its tab is visible. */
+/**
+ * Somebody who has muted the group gets no notification. So the app also asks, while its tab is visible. The response
+ * has the shape of a search's results, so likes, edits and deletions find its posts (`api/Cache.ts`).
+ */
 export const importantQuery = (call: CallAdmin, group: string) =>
   queryOptions({
     queryKey: importantKey(group),
-    queryFn: async () => (await call("GET", `${groupsRoute}/${group}/important`)).data as Answer,
+    queryFn: async () => (await call("GET", `${groupsRoute}/${group}/important`)).data,
     staleTime: 0,
     refetchInterval: 60_000,
     refetchOnWindowFocus: true
@@ -37,10 +34,7 @@ export const useImportant = (group: string, isMember: boolean): ReadonlyArray<Im
   }))
 }
 
-interface Counts {
-  readonly askedCount: number
-  readonly waitingCount: number
-}
+type Counts = Omit<Entity<"WaitingMembers">, "accounts">
 
 /** The members who have not acknowledged a post. */
 export const waitingQuery = (call: CallAdmin, group: string, post: string) =>
@@ -48,7 +42,7 @@ export const waitingQuery = (call: CallAdmin, group: string, post: string) =>
     queryKey: ["groups", "waiting", group, post],
     queryFn: async ({ pageParam }): Promise<Counts & Page<Account>> => {
       const { data, headers } = await call("GET", `${groupsRoute}/${group}/important/${post}/waiting`, { ...pageParam })
-      const { accounts, ...counts } = data as Counts & { readonly accounts: Array<Account> }
+      const { accounts, ...counts } = data
       const isAll = accounts.length >= counts.waitingCount
       return {
         ...counts,

@@ -1,5 +1,6 @@
 /** What a member sees of a personal invitation that does not have their address, as on a shared tablet. */
 import type { ReactNode } from "react"
+import type { Result } from "../../api/Api.ts"
 import type { SignedIn } from "../../auth/Accounts.ts"
 import { logOut } from "../../logIn/LogOut.ts"
 import { ask } from "../../parts/Ask.tsx"
@@ -8,11 +9,7 @@ import { Empty } from "../../parts/States.tsx"
 import { useWords } from "../../words/Words.ts"
 import { useGroupTexts } from "../Texts.ts"
 
-export interface Invitee {
-  readonly name: string
-  /** Whose account has the invitation's address. */
-  readonly account: "me" | "other" | "unknown"
-}
+export type Invitee = NonNullable<Result<"GET", "/api/x/join/{code}/invitee">["invitee"]>
 
 interface Props {
   readonly invitee: Invitee

@@ -18,18 +18,13 @@ import { Empty } from "../../parts/States.tsx"
 import { logInPath } from "../../posts/Addresses.ts"
 import { catchUpWithFollow } from "../../timelines/Followees.ts"
 import { useWords } from "../../words/Words.ts"
-import { type Group, isMember, pathOfGroup } from "../Group.ts"
+import { isMember, pathOfGroup } from "../Group.ts"
 import { GroupRow } from "../GroupRow.tsx"
 import { useGroupTexts } from "../Texts.ts"
-import { ForSomebodyElse, type Invitee } from "./ForSomebodyElse.tsx"
+import { ForSomebodyElse } from "./ForSomebodyElse.tsx"
 
 interface CodeProps {
   readonly code: string
-}
-
-interface Offer {
-  readonly groups: ReadonlyArray<Group>
-  readonly invitee: Invitee | null
 }
 
 /** The links are for browsers without scripts. */
@@ -52,7 +47,7 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
   const api = useApi()
   const call = useAdmin()
   const queries = useQueryClient()
-  const path = `/api/x/join/${code}`
+  const path = `/api/x/join/${code}` as const
   const query = useQuery({
     queryKey: ["join", code],
     queryFn: async () => {
@@ -60,7 +55,7 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
         call("GET", path),
         call("GET", `${path}/invitee`)
       ])
-      return { groups: groups.data, ...whose.data as object } as Offer
+      return { groups: groups.data, ...whose.data }
     },
     gcTime: 0,
     retry: false
@@ -84,7 +79,7 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
       </Empty>
     )
   }
-  const offer = ({ groups, invitee }: Offer): ReactNode => {
+  const offer = ({ groups, invitee }: NonNullable<typeof query.data>): ReactNode => {
     const open = groups.filter(({ membership }) => membership?.state !== "banned")
     if (invitee !== null && invitee.account !== "me" && progress !== "joined") {
       const onJoin = open.every(isMember) ? undefined : () => void join(true).catch(refused)

@@ -3,7 +3,6 @@ import { creators } from "@rookery/domain/groups/Groups"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { listQuery, useAdmin } from "../../api/Admin.ts"
-import type { Post } from "../../api/Api.ts"
 import { isId } from "../../api/Ids.ts"
 import { isOwner } from "../../auth/Roles.ts"
 import { moderationOf } from "../../moderation/Texts.ts"
@@ -60,7 +59,7 @@ const Buttons = ({ group }: { readonly group: Group }): ReactNode => {
 const Review = ({ id }: { readonly id: string }): ReactNode => {
   const texts = useGroupTexts()
   const query = useInfiniteQuery({
-    ...listQuery<Post>(useAdmin(), `groups/${id}/timeline`, {}),
+    ...listQuery(useAdmin(), `groups/${id}/timeline`, {}),
     staleTime: 0,
     gcTime: 0
   })

@@ -14,12 +14,6 @@ import type { Group } from "../Group.ts"
 import { useGroupTexts } from "../Texts.ts"
 import { groupsRoute, useChange } from "../useChange.ts"
 
-interface Link {
-  readonly url: string
-  readonly uses: number
-  readonly newcomers: "admitted" | "approval" | "refused"
-}
-
 export const JoinLink = ({ group }: { readonly group: Group }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts().link
@@ -28,7 +22,7 @@ export const JoinLink = ({ group }: { readonly group: Group }): ReactNode => {
   const change = useChange(group)
   const query = useQuery({
     queryKey: ["groups", "link", group.id],
-    queryFn: async () => (await call("GET", `${groupsRoute}/${group.id}/link`)).data as { readonly link: Link | null },
+    queryFn: async () => (await call("GET", `${groupsRoute}/${group.id}/link`)).data,
     staleTime: 0
   })
   const end = (): void =>

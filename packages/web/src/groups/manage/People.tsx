@@ -28,8 +28,14 @@ const button = (label: string, act: () => unknown, className = "button"): ReactN
   <button type="button" className={className} onClick={act}>{label}</button>
 )
 
+interface FoundProps extends PeopleProps {
+  readonly list: Exclude<PeopleList, "requests">
+  readonly text: string
+  readonly onAdded: () => void
+}
+
 /** Search results, each with a button that adds the person to the list. */
-const Found = ({ group, list, onAdded, text }: PeopleProps & { text: string; onAdded: () => void }): ReactNode => {
+const Found = ({ group, list, onAdded, text }: FoundProps): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const me = useMe()!
@@ -60,7 +66,7 @@ const Found = ({ group, list, onAdded, text }: PeopleProps & { text: string; onA
 export const People = ({ group, list }: PeopleProps): ReactNode => {
   const texts = useGroupTexts()
   const change = useChange(group)
-  const query = useList<Account>(group, list)
+  const query = useList(group, list)
   const [text, setText] = useState("")
   const buttonsOf = ({ id }: Account): ReactNode =>
     list === "requests"
@@ -74,7 +80,7 @@ export const People = ({ group, list }: PeopleProps): ReactNode => {
   return (
     <>
       {list !== "requests" && <SearchField label={texts.find[list]} value={text} onChange={setText} />}
-      {text.trim() !== "" ?
+      {list !== "requests" && text.trim() !== "" ?
         <Found group={group} list={list} text={text.trim()} onAdded={() => setText("")} /> :
         (
           <PagedList query={query} empty={<Empty title={texts.empty[list]} />}>

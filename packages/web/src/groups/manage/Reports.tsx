@@ -1,6 +1,5 @@
 /** The open reports about the posts of a group. */
 import type { ReactNode } from "react"
-import type { ModeratedReport } from "../../api/Admin.ts"
 import { moderationOf } from "../../moderation/Texts.ts"
 import { PagedList } from "../../parts/LongList.tsx"
 import { Empty } from "../../parts/States.tsx"
@@ -13,8 +12,6 @@ import { useChange } from "../useChange.ts"
 import { ReviewedPost } from "./ReviewedPost.tsx"
 import { useList } from "./useList.ts"
 
-type Report = Pick<ModeratedReport, "category" | "comment" | "createdAt" | "id" | "statuses" | "targetAccount">
-
 export const Reports = ({ group }: { readonly group: Group }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
@@ -22,7 +19,7 @@ export const Reports = ({ group }: { readonly group: Group }): ReactNode => {
   return (
     <>
       <p className="group-hint">{texts.reportsHint}</p>
-      <PagedList query={useList<Report>(group, "reports")} empty={<Empty title={texts.empty.reports} />}>
+      <PagedList query={useList(group, "reports")} empty={<Empty title={texts.empty.reports} />}>
         {({ category, comment, createdAt, id, statuses, targetAccount }) => (
           <section key={id} className="group-report">
             <h2>{targetAccount === null ? texts.tabs.reports : texts.reportAbout(nameOf(targetAccount))}</h2>

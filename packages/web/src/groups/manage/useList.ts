@@ -6,5 +6,5 @@ import { groupsRoute } from "../useChange.ts"
 
 export type PeopleList = "bans" | "invitations" | "requests"
 
-export const useList = <T>({ id }: Group, list: PeopleList | "reports") =>
-  useInfiniteQuery({ ...listQuery<T>(useAdmin(), `${groupsRoute}/${id}/${list}`, {}), staleTime: 0 })
+export const useList = <List extends PeopleList | "reports">({ id }: Group, list: List) =>
+  useInfiniteQuery({ ...listQuery(useAdmin(), `${groupsRoute}/${id}/${list}`, {}), staleTime: 0 })

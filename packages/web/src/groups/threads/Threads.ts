@@ -3,7 +3,7 @@
  * posts, and pages and waits like any other.
  */
 import type { QueryClient } from "@tanstack/react-query"
-import type { Api, GroupThread, Post } from "../../api/Api.ts"
+import type { Api, Entity, Post } from "../../api/Api.ts"
 import { findPost, loadedPosts, wasDeleted } from "../../api/Cache.ts"
 import { type Cursor, type Page, readPage } from "../../api/Pages.ts"
 import type { TimelineName } from "../../api/TimelineName.ts"
@@ -53,7 +53,7 @@ const mayMove = (queries: QueryClient, name: TimelineName): boolean =>
 const keepThreads = (
   queries: QueryClient,
   name: TimelineName,
-  read: ReadonlyArray<GroupThread>,
+  read: ReadonlyArray<Entity<"GroupThread">>,
   before: Threads,
   isOnScreen: boolean
 ): void => {

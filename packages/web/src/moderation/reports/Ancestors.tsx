@@ -30,7 +30,7 @@ const Withheld = ({ above, depth = 1, id }: WithheldProps): ReactNode => {
   const call = useAdmin()
   const query = useQuery({
     queryKey: ["admin", "post", id],
-    queryFn: async () => (await call("GET", `posts/${id}`)).data as Post
+    queryFn: async () => (await call("GET", `posts/${id}`)).data
   })
   return isMissing(query.error) ? <Gap /> : (
     <Loaded query={query}>

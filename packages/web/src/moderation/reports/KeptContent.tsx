@@ -1,7 +1,7 @@
 /** The posts and the profile of a report, as they were when it was made. */
 import type { ReactNode } from "react"
 import type { ModeratedReport, ReportedPost } from "../../api/Admin.ts"
-import type { Account, Post } from "../../api/Api.ts"
+import type { Account, Entity, Post } from "../../api/Api.ts"
 import { Avatar } from "../../parts/Avatar.tsx"
 import { Time } from "../../parts/Time.tsx"
 import { nameOf, pathOfPost } from "../../posts/Addresses.ts"
@@ -15,7 +15,7 @@ import { moderationOf } from "../Texts.ts"
 import { Ancestors } from "./Ancestors.tsx"
 
 /** Shows everything at once, and offers no vote: the post may be gone. */
-const Version = ({ post }: { readonly post: Post }): ReactNode => (
+const Version = ({ post }: { readonly post: Omit<Post, "poll"> & Pick<Entity<"StatusEdit">, "poll"> }): ReactNode => (
   <>
     {post.spoilerText !== "" && <p className="name" dir="auto">{post.spoilerText}</p>}
     <Content

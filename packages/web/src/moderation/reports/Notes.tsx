@@ -46,7 +46,7 @@ export const Notes = ({ report: { id, mayAct } }: { readonly report: ModeratedRe
   const me = useMe()
   const change = useChange()
   const query = useQuery(notesQuery(useAdmin(), id))
-  const path = `reports/${id}/notes`
+  const path = `reports/${id}/notes` as const
   return (
     <section>
       <h2 className="section-title">{texts.notes}</h2>

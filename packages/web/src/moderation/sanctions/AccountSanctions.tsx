@@ -1,9 +1,9 @@
 /** The part of the staff's page about an account that lifts its sanctions, lists them, and sets its role. */
 import * as Roles from "@rookery/domain/accounts/Roles"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import type { ReactNode } from "react"
 import { useAdmin } from "../../api/Admin.ts"
+import type { Entity } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { useMe } from "../../auth/Accounts.ts"
@@ -27,7 +27,7 @@ const lifts = [
   ["suspended", "unsuspend"]
 ] as const
 
-const Actions = ({ account }: { readonly account: mastodon.v1.admin.Account }): ReactNode => {
+const Actions = ({ account }: { readonly account: Entity<"AdminAccount"> }): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const api = useApi()
   const own = useOwnRole()

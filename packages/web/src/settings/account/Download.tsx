@@ -11,7 +11,7 @@ export const Download = (): ReactNode => {
   const { archive } = preferencesOf(words).account
   const call = useOwnAccount()
   const download = async (): Promise<void> => {
-    const { url } = await call<{ readonly url: string }>("POST", "/archive")
+    const { url } = await call("POST", "/archive")
     location.assign(new URL(url).pathname)
   }
   return (

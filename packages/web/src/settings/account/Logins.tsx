@@ -52,12 +52,12 @@ export const Logins = (): ReactNode => {
   const call = useOwnAccount()
   const { data: logins, isError, refetch } = useQuery({
     queryKey: ["own account", "logins"],
-    queryFn: () => call<ReadonlyArray<Login>>("GET", "/logins")
+    queryFn: () => call("GET", "/logins")
   })
   const [showsAll, showAll] = useState(false)
   const sorted = logins?.toSorted((a, b) => Number(b.current) - Number(a.current)) ?? []
   const shown = showsAll ? sorted : sorted.slice(0, few)
-  const end = (path: string): void =>
+  const end = (path: "" | `/${string}`): void =>
     void call("DELETE", `/logins${path}`).catch((error: unknown) => say(explainFailure(error, words)))
   return (
     <section className="setting">

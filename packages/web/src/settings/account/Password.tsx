@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { type OwnAccount, useOwnAccount } from "../../api/OwnAccount.ts"
+import { useOwnAccount } from "../../api/OwnAccount.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
@@ -12,7 +12,7 @@ export const Password = (): ReactNode => {
   const { passwords } = preferencesOf(useWords()).account
   const me = useMe()
   const call = useOwnAccount()
-  const { data: account } = useQuery({ queryKey: ["own account"], queryFn: () => call<OwnAccount>("GET", "") })
+  const { data: account } = useQuery({ queryKey: ["own account"], queryFn: () => call("GET", "") })
   const { isSending, problems, submit } = useConfirmed("/password", (form) => {
     form.reset()
     say(passwords.changed)

@@ -25,7 +25,11 @@ const problemsOf = (error: Refused, words: Words, more: Problems): Problems => {
 }
 
 /** Posts the fields of a form to `path`, and calls `onDone` after success. `texts` explains further codes of errors. */
-export const useConfirmed = (path: string, onDone: (form: HTMLFormElement) => void, texts: Problems = {}) => {
+export const useConfirmed = (
+  path: "/delete" | "/email" | "/password",
+  onDone: (form: HTMLFormElement) => void,
+  texts: Problems = {}
+) => {
   const words = useWords()
   const call = useOwnAccount()
   const [problems, setProblems] = useState<Problems>({})

@@ -1,8 +1,8 @@
 /** Which notifications from people whom one may not know appear, and which are pushed to this device. */
 import { policyActions } from "@rookery/domain/notifications/Notification"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
-import type { mastodon } from "masto"
 import type { ReactNode } from "react"
+import type { Entity } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { notificationPolicyQuery } from "../../api/NotificationQueries.ts"
 import { saveQuery } from "../../api/Saving.ts"
@@ -17,13 +17,13 @@ import { preferencesOf } from "../Texts.ts"
 
 const senders = ["forNotFollowing", "forNotFollowers", "forNewAccounts", "forPrivateMentions"] as const
 
-const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }): ReactNode => {
+const Choices = ({ policy }: { readonly policy: Entity<"NotificationPolicy"> }): ReactNode => {
   const words = useWords()
   const texts = preferencesOf(words).notifications
   const api = useApi()
   const queries = useQueryClient()
   const { queryKey } = notificationPolicyQuery(api)
-  const set = (change: Partial<mastodon.v2.NotificationPolicy>): void => {
+  const set = (change: Partial<Entity<"NotificationPolicy">>): void => {
     saveQuery(queries, queryKey, change, () => api.v2.notifications.policy.update(change))
       .catch((error: unknown) => say(explainFailure(error, words)))
   }

@@ -27,7 +27,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
         <Switch
           label={texts.discoverable}
           hint={texts.discoverableHint}
-          isOn={source.discoverable === true}
+          isOn={source.discoverable}
           onChange={(discoverable) => set({ discoverable })}
         />
         <Switch
@@ -39,7 +39,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
         <Switch
           label={texts.hideFollows}
           hint={texts.hideFollowsHint}
-          isOn={source.hideCollections === true}
+          isOn={source.hideCollections}
           onChange={(hideCollections) => set({ hideCollections })}
         />
         <PresenceSwitch />
@@ -64,7 +64,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
         <Switch
           label={texts.sensitive}
           hint={texts.sensitiveHint}
-          isOn={source.sensitive === true}
+          isOn={source.sensitive}
           onChange={(sensitive) => set({ source: { sensitive } })}
         />
       </section>

@@ -4,6 +4,7 @@ import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { Panel } from "../../admin/Panel.tsx"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
+import type { Answer } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { FilesPanel } from "../../files/FilesPanel.tsx"
@@ -62,8 +63,7 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
   const queries = useQueryClient()
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
-  const show = ({ data }: { readonly data: unknown }): void => {
-    const saved = data as ServerSettings
+  const show = ({ data: saved }: Answer<ServerSettings>): void => {
     const { contactEmail: email, description, title } = saved
     queries.setQueryData(serverSettingsQuery(call).queryKey, saved)
     // Another front could still answer with the old values.

@@ -12,7 +12,7 @@ import { useSignUpTexts } from "../Texts.ts"
 import { type ChosenGroup, ColumnChoices, GroupChoices } from "./Choices.tsx"
 import { InvitedPeople } from "./InvitedPeople.tsx"
 import { ListField } from "./ListField.tsx"
-import { type Outcome, path, type Report } from "./Report.ts"
+import { type Outcome, path } from "./Report.ts"
 import { ReportView } from "./ReportView.tsx"
 
 interface Draft {
@@ -70,7 +70,7 @@ const useList = () => {
         inviteMembers: next.inviteMembers,
         ...terms && { ...terms, exclusive: true }
       })
-      const outcome = { list, report: data as Report, isSent: terms !== undefined }
+      const outcome = { list, report: data, isSent: terms !== undefined }
       if (terms) {
         setProgress({ outcome })
       } else if (latest.current === next) setProgress({ list, outcome })

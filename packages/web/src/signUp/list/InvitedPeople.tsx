@@ -42,7 +42,7 @@ const Invited = (invitation: PersonalInvitation): ReactNode => {
 
 export const InvitedPeople = (): ReactNode => {
   const { invitations, list: texts } = useSignUpTexts()
-  const query = useInfiniteQuery({ ...listQuery<PersonalInvitation>(useAdmin(), path, {}), staleTime: 0 })
+  const query = useInfiniteQuery({ ...listQuery(useAdmin(), path, {}), staleTime: 0 })
   return (
     <section>
       <h2 className="section-title">{texts.earlier}</h2>

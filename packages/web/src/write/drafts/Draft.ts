@@ -1,14 +1,13 @@
 /** What somebody is writing, and how it is sent to the API. */
 import * as Formats from "@rookery/domain/formatting/Formats"
 import type { Policy } from "@rookery/domain/posts/Policies"
-import type { mastodon } from "masto"
-import type { Account, Post } from "../../api/Api.ts"
-import { type AttachedFile, fileOf } from "../../files/Attached.ts"
+import type { Account, Entity, Picture, Post, Result } from "../../api/Api.ts"
+import type { AttachedFile } from "../../files/Attached.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
 import { rulesOf } from "../../replies/Rules.ts"
 
-export type Visibility = mastodon.v1.StatusVisibility
+export type Visibility = Entity<"Status">["visibility"]
 
 export interface DraftPicture {
   readonly id: string
@@ -117,11 +116,14 @@ export const replyTo = (parent: Post, me: Author): Draft => ({
   group: groupOf(parent)?.id
 })
 
-export const pictureOf = (attachment: mastodon.v1.MediaAttachment): DraftPicture => {
-  const { description, id, meta, previewUrl, type, url } = attachment
-  const focus = (meta as { readonly focus?: DraftPicture["focus"] } | null)?.focus
+type Uploaded =
+  & Pick<Picture, "description" | "id" | "meta" | "previewUrl" | "type" | "url">
+  & Pick<DraftPicture, "file">
+
+export const pictureOf = (attachment: Uploaded): DraftPicture => {
+  const { description, file, id, meta, previewUrl, type, url } = attachment
+  const { focus } = meta
   const picture = { id, url: previewUrl ?? url ?? "", description: description ?? "", focus: focus ?? { x: 0, y: 0 } }
-  const file = fileOf(attachment)
   if (file !== undefined) return { ...picture, file }
   return type === "video" || type === "audio" ? { ...picture, isAlone: true } : picture
 }
@@ -130,7 +132,7 @@ export const pictureOf = (attachment: mastodon.v1.MediaAttachment): DraftPicture
 const secondsOf = ({ endsAt, seconds }: DraftPoll, now: number): number =>
   endsAt === undefined ? seconds : Math.max(0, Math.round((Date.parse(endsAt) - now) / 1_000))
 
-const pollOf = ({ expiresAt, multiple, options }: mastodon.v1.Poll): DraftPoll => ({
+const pollOf = ({ expiresAt, multiple, options }: Entity<"Poll">): DraftPoll => ({
   options: options.map(({ title }) => title),
   seconds: newPoll.seconds,
   endsAt: expiresAt ?? undefined,
@@ -140,12 +142,13 @@ const pollOf = ({ expiresAt, multiple, options }: mastodon.v1.Poll): DraftPoll =
 })
 
 /** The text of a source or a scheduled post, without the group's name that the server adds for other apps. */
-export const writtenText = (source: { readonly text: string; readonly originalText?: string }): string =>
-  source.originalText ?? source.text
+export const writtenText = (
+  source: Pick<Result<"GET", "/api/v1/statuses/{id}/source">, "originalText" | "text">
+): string => source.originalText ?? source.text
 
 /** A plain post stays plain only if its text would otherwise change its meaning. */
-export const formatOfStored = (stored: object, text: string): Draft["format"] =>
-  "contentType" in stored ? "markdown" : Formats.mayHaveMarks(text) ? "plain" : undefined
+export const formatOfStored = (stored: Pick<Post, "contentType">, text: string): Draft["format"] =>
+  stored.contentType !== undefined ? "markdown" : Formats.mayHaveMarks(text) ? "plain" : undefined
 
 /** A text without marks is sent without a format. */
 export const formatSent = ({ format }: Pick<Draft, "format">, text: string): Draft["format"] =>

@@ -133,8 +133,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
   })
   const cancel = (): void =>
     ask({ text: words.cancelQuestion, yes: words.delete, no: words.keep }, () => {
-      // masto sends parameters, but has no type for this one.
-      api.v1.scheduledStatuses.$select(id).remove({ deleteMedia: true } as never).catch(
+      api.v1.scheduledStatuses.$select(id).remove({ deleteMedia: true }).catch(
         (error: unknown) => say(explainFailure(error, locale.words))
       )
     })
