@@ -106,11 +106,20 @@ it.live("the erased posts of an account do not return when its id is used again"
     yield* Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
       yield* (yield* AppStore.make).add("recipes", { by: null, reason: "" })
-      yield* importing(...people, post("soup:1", 0))
+      yield* importing(...people, post("soup:1", 0), { type: "like", person: 2, post: "soup:1" })
       const [{ author, id }] = yield* sql`SELECT author, id FROM posts`
       assert.include(yield* run(1, "erasure", "check", String(id)), "LEFT  Postgres, posts: not deleted")
+      assert.include(yield* run(1, "erasure", "check", "ext:0:soup:1"), "LEFT  Postgres, posts: not deleted")
+      assert.include(yield* run(1, "erasure", "check", "ext:0"), "LEFT  Postgres, notifications")
       yield* removeAccount(sql, author)
-      assert.include(yield* run(0, "erasure", "check", "@ann"), "kept  Postgres, posts: tombstone (1)")
+      for (const name of ["@ann", "ext:0"]) {
+        assert.include(yield* run(0, "erasure", "check", name), "kept  Postgres, posts: tombstone (1)")
+      }
+      assert.include(yield* run(1, "erasure", "check", "ext:9"), "no app has the user ext:9")
+      assert.include(yield* run(1, "erasure", "check", "ext:0:soup:1"), "If its author is deleted")
+      assert.lengthOf(yield* sql`SELECT FROM app_accounts WHERE account IS NULL AND external_id IS NULL`, 1)
+      yield* sql`UPDATE app_accounts SET deleted_account = NULL`
+      assert.include(yield* run(1, "erasure", "check", "ext:0"), "was deleted before version 0.12")
 
       // The app's id gets another account, as `POST /api/x/app/accounts` would give it.
       yield* sql`

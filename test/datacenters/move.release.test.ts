@@ -4,9 +4,7 @@
  */
 import { assert, layer } from "@effect/vitest"
 import { askWithLongTimeout } from "@rookery/datacenters/links/DatacenterCalls"
-import { LinkDown, type Links } from "@rookery/datacenters/links/DatacenterLinks"
 import * as MoveRequests from "@rookery/datacenters/messages/requests/MoveRequests"
-import * as Moves from "@rookery/datacenters/moves/Moves"
 import * as OwnData from "@rookery/datacenters/moves/OwnData"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { ListStore } from "@rookery/store/lists/ListStore"
@@ -19,6 +17,7 @@ import { Context, Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import type { Datacenter } from "./inProcess/Deployment.ts"
+import { losingAnswers, move } from "./inProcess/Moving.ts"
 import {
   agreed,
   named,
@@ -35,36 +34,6 @@ import { until } from "./People.ts"
 type Person = ReturnType<typeof person>
 
 const keyringOf = ({ name }: Datacenter) => Keyring.make(Redacted.make(name))
-
-const move = (
-  from: Datacenter,
-  username: string,
-  to: Datacenter,
-  formerName = `${username}_${from.name}`,
-  links?: Links["Service"]
-) =>
-  from.run(Effect.flatMap(SqlClient.SqlClient, (sql) => {
-    const { client, replication } = from.running()!
-    const context = {
-      ...replication,
-      links: links ?? replication.links,
-      sql,
-      shardOf: client.directory.shardOf,
-      announce: () => Effect.void
-    }
-    return Moves.run(context, { username, to: to.number, formerName, report: () => Effect.void })
-  }))
-
-/** Loses answers after the other datacenter has done the work. */
-const losingAnswers = (links: Links["Service"], isLost: (kind: string) => boolean): Links["Service"] => ({
-  ...links,
-  ask: (datacenter, kind, data, millis) =>
-    Effect.filterOrFail(
-      links.ask(datacenter, kind, data, millis),
-      () => !isLost(kind),
-      () => new LinkDown({ datacenter, reason: "timeout" })
-    )
-})
 
 const addList = (owner: Person, member: Person) =>
   owner.at.run(Effect.gen(function*() {

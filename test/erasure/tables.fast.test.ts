@@ -50,6 +50,11 @@ const fill = Effect.fnUntraced(function*(tables) {
   return sql
 })
 
+const hasRows = (table, column = ownerOf(table)) =>
+  SqlClient.SqlClient.use((sql) =>
+    Effect.map(sql.unsafe(`SELECT FROM ${table} WHERE ${column} = ${person}`), (rows) => rows.length > 0)
+  )
+
 it.live("the catalogue has every column once, and says how each table about people is erased", () =>
   Effect.gen(function*() {
     const columns = yield* SampleRows.readColumns
@@ -119,15 +124,43 @@ it.live("deleting an account deletes the rows that the catalogue says", () =>
   Effect.gen(function*() {
     const tables = tableNames.filter(ownerOf)
     const sql = yield* fill(tables)
-    const withRows = Effect.filter(
-      tables,
-      (table) =>
-        Effect.map(sql.unsafe(`SELECT FROM ${table} WHERE ${ownerOf(table)} = ${person}`), (rows) => rows.length > 0)
-    )
+    const withRows = Effect.filter(tables, (table) => hasRows(table))
     assert.deepStrictEqual(yield* withRows, tables)
     yield* removeAccount(sql, AccountId.make(BigInt(person)))
     yield* sweepLeftovers(sql, 100)
     assert.deepStrictEqual(yield* withRows, [])
+  }).pipe(Effect.provide(database)))
+
+it.live("the steps of a deletion find rows with negative numbers, as imported likes leave in notifications", () =>
+  Effect.gen(function*() {
+    const sql = yield* fill(["accounts"])
+    const columns = yield* SampleRows.readColumns
+    const steps = Catalog.entries.flatMap(({ inSteps, name }) => inSteps.map((index) => [name, ...index]))
+    for (const [n, [table, column, next = column, condition = ""]] of steps.entries()) {
+      const given = { id: n + 1, active: String(!condition.startsWith("NOT")), [next]: -n - 1, [column]: person }
+      yield* SampleRows.insert(columns, table, { ...table === "follows" && { follower: 100 + n }, ...given })
+    }
+    const withRows = Effect.filter(steps, ([table, column]) => hasRows(table, column))
+    assert.deepStrictEqual(yield* withRows, steps)
+    yield* removeAccount(sql, AccountId.make(BigInt(person)))
+    assert.deepStrictEqual(yield* withRows, [])
+  }).pipe(Effect.provide(database)))
+
+it.live("the sweep deletes the rows that a deleted account has in replicated tables and in notifications", () =>
+  Effect.gen(function*() {
+    const sql = yield* fill(["accounts"])
+    const columns = yield* SampleRows.readColumns
+    yield* removeAccount(sql, AccountId.make(BigInt(person)))
+    const replicated = yield* sql`SELECT DISTINCT tgrelid::regclass::text FROM pg_trigger WHERE tgname = 'replicated'`
+      .values
+    const tables = [...replicated.flat().filter(ownerOf), "notifications"]
+    for (const table of tables) {
+      yield* SampleRows.insert(columns, table, { ...special[table], [ownerOf(table)]: person })
+    }
+    yield* SampleRows.insert(columns, "notifications", { id: -1, account: successor })
+    yield* sweepLeftovers(sql, 100)
+    assert.deepStrictEqual(yield* Effect.filter(tables, (table) => hasRows(table)), [])
+    assert.lengthOf(yield* sql`SELECT FROM notifications`, 1)
   }).pipe(Effect.provide(database)))
 
 it.live("a move has the tables and keys that release 0.11 sends and reads", () =>

@@ -4,11 +4,13 @@ import { Argument, Command } from "effect/cli"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
+import * as AppIds from "../../admin/AppIds.ts"
 import * as ErasureReport from "../../admin/datacenters/ErasureReport.ts"
 import { idOf } from "../../admin/Moderation.ts"
 
-/** The name is all that an operator may still know of a deleted account. */
+/** The name, or an app's id, is all that an operator may still know of a deleted account. */
 const resolve = Effect.fnUntraced(function*(text: string) {
+  if (AppIds.isReference(text)) return yield* AppIds.accountOrPostOf(text)
   if (!text.startsWith("@")) return yield* idOf(text)
   const [sql, key] = [yield* SqlClient.SqlClient, text.slice(1).toLowerCase()]
   const [found] = yield* sql<{ id: bigint }>`
@@ -17,7 +19,9 @@ const resolve = Effect.fnUntraced(function*(text: string) {
 })
 
 const check = Command.make("check", {
-  id: Argument.String("id").pipe(Argument.withDescription("the id of a post, an account or a group, or @name"))
+  id: Argument.String("id").pipe(
+    Argument.withDescription("the id of a post, an account or a group, @name, or an app's ext:USER or ext:USER:POST")
+  )
 }, ({ id }) =>
   Effect.gen(function*() {
     const findings = yield* ErasureReport.find(yield* resolve(id))

@@ -94,6 +94,21 @@ export const open = Step.make(
 )
 
 /**
+ * Applies the sanctions in force, and the limits of a newcomer, to the successor. Call it before the successor opens, and
+ * again for sanctions that were imposed meanwhile. Both tables are replicated.
+ */
+export const copyRestrictions = (sql: SqlClient.SqlClient, { former, successor }: Step.Move) => sql`
+  WITH sanctioned AS (
+    INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, created_at, ends_at)
+    SELECT ${successor}, kind, actor, text, report, posts, rules, created_at, ends_at FROM sanctions s
+    WHERE account = ${former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true) AND NOT EXISTS (
+      SELECT FROM sanctions c WHERE (c.account, c.kind, c.created_at) = (${successor}::bigint, s.kind, s.created_at))
+  )
+  INSERT INTO sign_ups (account, approved, confirmed, username, invited_by, group_only, created_at)
+  SELECT ${successor}, approved, confirmed, username, invited_by, group_only, created_at FROM sign_ups
+  WHERE account = ${former} AND spam_protection() AND is_newcomer(account) ON CONFLICT DO NOTHING`
+
+/**
  * Makes the former profile point to the successor, and stops new followers. Invitations and active sanctions go with
  * the person. Passkeys and single sign-on then find only the successor. The former account keeps its password, and so
  * its second factors.
@@ -105,11 +120,7 @@ export const closeFormer = (context: Step.MoveContext, move: Step.Move, username
       yield* sql`UPDATE invitations SET account = ${move.successor} WHERE account = ${move.former}`
       yield* sql`UPDATE login_methods SET handle = NULL WHERE account = ${move.former}`
       yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false, proven_email = NULL WHERE id = ${move.former}`
-      yield* sql`
-        INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, created_at, ends_at)
-        SELECT ${move.successor}, kind, actor, text, report, posts, rules, created_at, ends_at FROM sanctions s
-        WHERE account = ${move.former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true) AND NOT EXISTS (
-          SELECT FROM sanctions c WHERE (c.account, c.kind, c.created_at) = (${move.successor}::bigint, s.kind, s.created_at))`
+      yield* copyRestrictions(sql, move)
       invalidations.push(Step.accountsChanged(move))
     })
   )

@@ -1,6 +1,6 @@
 /**
- * Applies what other people have set for the former account to its successor. Nobody escapes a block or a mute by
- * moving.
+ * Applies what other people have set for the former account to its successor. Nobody escapes a block, a mute or a
+ * removal from a group by moving.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type * as Catalog from "@rookery/store/catalog/Catalog"
@@ -70,6 +70,12 @@ const tables: ReadonlyMap<string, Table> = new Map([
   ["list_members", listMembers]
 ])
 
+/** Join links from before a removal do not admit the person. Each datacenter copies the removals that it knows of. */
+const copyGroupRemovals = ({ sql }: Step.StepContext, { former, successor }: Step.Move) => sql`
+  INSERT INTO group_removals AS r (group_id, account, removed_at)
+  SELECT group_id, ${successor}, removed_at FROM group_removals WHERE account = ${former}
+  ON CONFLICT (account, group_id) DO UPDATE SET removed_at = excluded.removed_at WHERE r.removed_at < excluded.removed_at`
+
 /** Handles the rows of the next people of this datacenter. */
 export const step = Step.make(
   MoveRequests.references,
@@ -77,6 +83,8 @@ export const step = Step.make(
     const { invalidations, sql } = context
     const table = tables.get(request.table)
     if (table === undefined) return yield* Effect.fail(`its version cannot move ${request.table}`)
+    // Bans are blocks, and removals go with them. Release 0.11 would refuse a request that names their table.
+    if (request.table === "blocks" && request.after === null) yield* copyGroupRemovals(context, request)
     const [owner, target] = table.columns
     const rows = yield* sql<{ account: AccountId }>`
     SELECT account FROM readers WHERE account > ${request.after ?? 0n}

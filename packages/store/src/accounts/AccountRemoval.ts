@@ -32,7 +32,8 @@ const drain = (name: string, step: Step): Effect.Effect<void, StoreError> =>
  * deleted. `run` returns the positions of its rows. Create a new one for each account.
  */
 const continuing = (run: (from: bigint) => Sql<ReadonlyArray<{ readonly position: bigint }>>): Step => {
-  let from = 0n
+  // The lowest bigint. The notifications of imported likes have negative ids.
+  let from = -(2n ** 63n)
   return Effect.map(Effect.suspend(() => run(from)), (rows) => {
     for (const { position } of rows) if (position > from) from = position
     return rows.length

@@ -53,6 +53,14 @@ export const make = (sql: SqlClient.SqlClient) => ({
         CROSS JOIN LATERAL ${byExternalId(sql, app, "given.id")} m`,
       (rows) => new Map(rows.map(({ account, id }) => [id, account]))
     ),
+  /** Returns each app's account with this id, also a deleted one. Null if it was deleted before version 0.12. */
+  everAccountsOf: (externalId: string): Sql<ReadonlyArray<AccountId | null>> =>
+    Effect.map(
+      sql<{ id: AccountId | null }>`
+        SELECT coalesce(m.account, m.deleted_account) AS id FROM apps a, (SELECT ${externalId}::text AS id) given,
+          LATERAL ${byExternalId(sql, sql`a.id`, "given.id")} m`,
+      (rows) => rows.map(({ id }) => id)
+    ),
   /** Returns the accounts in the order of the ids. An app may act for none that has a role, so those are undefined. */
   actedFor: (people: ReadonlyArray<Omit<AppAccount, "account">>): Sql<ReadonlyArray<ActedFor | undefined>> =>
     Effect.map(

@@ -9,11 +9,11 @@ export const appTables: Tables = {
     technical: "id app kind verifier scopes requests_per_minute expires_at created_at"
   },
   app_accounts: {
-    purpose: "Links an app's id for a person to the account. Of a deleted account, only the hash stays.",
+    purpose: "Links an app's id for a person to the account. Of a deleted account, only the hash and our id stay.",
     bound: "forGood",
     erasure: { keptAs: "hashes of an app's ids" },
     personal: [{ columns: "external_id", move: "preventsMove", download: "belongsToApp" }],
-    technical: "app id_hash account"
+    technical: "app id_hash account deleted_account"
   },
   app_messages: {
     purpose: "An app's own notifications.",

@@ -16,11 +16,12 @@ BEGIN
 END $$;
 CREATE TRIGGER added_or_removed AFTER INSERT OR DELETE ON apps FOR EACH ROW EXECUTE FUNCTION app_added_or_removed();
 
--- Keeps only the hash of a deleted account's id, so that a signed token does not create the account again.
+-- Keeps only the hash of a deleted account's id, so that a signed token does not create the account again, and so that
+-- `erasure check` finds the account by that id.
 -- The name of its trigger makes it run after the one for webhooks.
 CREATE FUNCTION app_account_erased() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  UPDATE app_accounts SET external_id = NULL, account = NULL WHERE account = OLD.id;
+  UPDATE app_accounts SET external_id = NULL, account = NULL, deleted_account = OLD.id WHERE account = OLD.id;
   RETURN NULL;
 END $$;
 CREATE TRIGGER withdrawn_from_app AFTER DELETE ON accounts FOR EACH ROW

@@ -277,12 +277,13 @@ CREATE TABLE app_account_cells (
 );
 ALTER TABLE app_account_cells ADD CONSTRAINT app_account_cells_pkey PRIMARY KEY (app, id_hash);
 
--- Links an app's id for a person to the account. Of a deleted account, only the hash stays.
+-- Links an app's id for a person to the account. Of a deleted account, only the hash and our id stay.
 CREATE TABLE app_accounts (
   app bigint NOT NULL,
   id_hash text NOT NULL,
   external_id text,
-  account bigint
+  account bigint,
+  deleted_account bigint
 );
 ALTER TABLE app_accounts ADD CONSTRAINT app_accounts_pkey PRIMARY KEY (app, id_hash);
 CREATE INDEX app_accounts_of_account ON app_accounts USING btree (account);

@@ -1,4 +1,7 @@
-/** Erases rows of replicated tables that one datacenter wrote while another deleted what they belong to. */
+/**
+ * Erases rows that have outlived what they belong to. In a replicated table, one datacenter can write a row while another
+ * deletes its account or its parent.
+ */
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Catalog from "../catalog/Catalog.ts"
@@ -34,10 +37,23 @@ const sweepTable = (sql: SqlClient.SqlClient, table: string, condition: string, 
       (deleted) => deleted.length
     ))
 
+/** A notification can arrive during a deletion, and release 0.11 left those with negative ids (ImportLikes.ts). */
+const sweepNotifications = (sql: SqlClient.SqlClient, rows: number): Sql<number> =>
+  inSlice(sql, "retired_usernames", (slice) =>
+    Effect.map(
+      sql`
+        DELETE FROM notifications WHERE ctid = ANY(ARRAY(
+          SELECT n.ctid FROM ${slice} t, LATERAL (
+            SELECT ctid FROM notifications WHERE account = t.account ORDER BY id LIMIT ${rows} FOR UPDATE SKIP LOCKED) n
+          WHERE ${sql.literal(accountIsDeleted("account"))} LIMIT ${rows}
+        )) RETURNING 1`,
+      (deleted) => deleted.length
+    ))
+
 /** Deletes at most `rows` of a slice of each table. Returns how many. */
 export const sweepLeftovers = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, rows: number) {
   const replicated = new Set((yield* sql<{ name: string }>`SELECT name FROM replicated_tables`).map(({ name }) => name))
-  let deleted = 0
+  let deleted = yield* sweepNotifications(sql, rows)
   for (const table of Catalog.entries.filter(({ name }) => replicated.has(name))) {
     const conditions = conditionsOf(table)
     if (conditions.length > 0) deleted += yield* sweepTable(sql, table.name, conditions.join(" OR "), rows)

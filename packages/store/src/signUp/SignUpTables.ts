@@ -7,10 +7,12 @@ export const signUpTables: Tables = {
     bound: "perAccount",
     erasure: { deletedBy: "account" },
     personal: [
-      { columns: "reason locale created_at", move: "staysAsRecord", download: "sign_up.json" },
+      { columns: "reason locale", move: "staysAsRecord", download: "sign_up.json" },
+      // A move copies what makes the person a newcomer.
+      { columns: "created_at", move: "otherStep", download: "sign_up.json" },
+      { columns: "invited_by", move: "otherStep", download: "aboutOthers" },
       // Any app with the scope `read` can request the download.
-      { columns: "ip", move: "staysAsRecord", download: "staffOnly" },
-      { columns: "invited_by", move: "staysAsRecord", download: "aboutOthers" }
+      { columns: "ip", move: "staysAsRecord", download: "staffOnly" }
     ],
     file: { name: "sign_up.json", about: "when and why you signed up" },
     technical: "account approved confirmed pending username email vouched group_only"

@@ -40,6 +40,14 @@ const statements = [
   `DROP FUNCTION IF EXISTS end_group_event(bigint,integer,bigint)`,
   `DROP FUNCTION IF EXISTS crowd_allowance(bigint,boolean)`,
   `DROP FUNCTION IF EXISTS cached_hearer_changed()`,
+  `CREATE OR REPLACE FUNCTION app_account_erased()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  UPDATE app_accounts SET external_id = NULL, account = NULL, deleted_account = OLD.id WHERE account = OLD.id;
+  RETURN NULL;
+END $function$`,
   `CREATE OR REPLACE FUNCTION backfill_author()
  RETURNS trigger
  LANGUAGE plpgsql

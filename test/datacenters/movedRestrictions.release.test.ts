@@ -1,0 +1,90 @@
+/** A move gives a person a new id. What restricted the old id must restrict the new one. */
+import { assert, layer } from "@effect/vitest"
+import * as Accounts from "@rookery/cluster/admin/Accounts"
+import { Context, Effect, Layer } from "effect"
+import { inject } from "vitest"
+import * as Deployment from "./inProcess/Deployment.ts"
+import * as Fronts from "./inProcess/Fronts.ts"
+import { losingAnswers, move } from "./inProcess/Moving.ts"
+import { named, query } from "./inProcess/People.ts"
+import * as People from "./People.ts"
+
+const start = Effect.gen(function*() {
+  const deployment = yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 1, datacenters: 3 })
+  const [east, west, south] = deployment.all
+  const urls = yield* Effect.forEach(deployment.all, (at) => Fronts.serve(at))
+  const signUp = (at, name) => People.soon(`${name} signs up`, People.signUp(urls[at.number], name))
+  const loggedIn = (at, name) =>
+    Effect.map(at.run(Accounts.token(name, `${at.number}.`)), (token) => ({ token, frontsUrl: urls[at.number] }))
+  return { east, west, south, signUp, loggedIn }
+})
+
+class Site extends Context.Service<Site, Effect.Success<typeof start>>()("test/MovedRestrictions") {}
+
+const call = ({ frontsUrl, token }, method, path, body = {}) =>
+  People.call(`${frontsUrl}/api/x/${path}`, { method, token, body })
+
+const ok = (who, method, path, body) =>
+  Effect.map(People.until(path, call(who, method, path, body), ({ status }) => status === 200), ({ json }) => json)
+
+const hasRows = (at, rows, count) =>
+  People.until(`${at.name} has ${count} ${rows}`, query(at, `SELECT FROM ${rows}`), ({ length }) => length === count)
+
+layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 })("an account that moves", (it) => {
+  it.effect(
+    "is refused by a join link from before its removal or ban",
+    Effect.fnUntraced(function*() {
+      const { east, loggedIn, signUp, south, west } = yield* Site
+      const owner = yield* signUp(south, "olga")
+      const [bob, ben] = [yield* signUp(east, "bob"), yield* signUp(east, "ben")]
+      const { id } = yield* ok(owner, "POST", "groups", { username: "choir", visibility: "private" })
+      const { link } = yield* ok(owner, "POST", `groups/${id}/link`)
+      for (const one of [bob, ben]) yield* ok(one, "POST", `join/${link.code}`)
+      yield* hasRows(south, `follows WHERE followee = ${id} AND active`, 3)
+      yield* ok(owner, "DELETE", `groups/${id}/members/${bob.id}`)
+      yield* ok(owner, "POST", `groups/${id}/bans`, { account_id: ben.id })
+      yield* hasRows(east, `follows WHERE followee = ${id} AND active`, 0)
+      for (const name of ["bob", "ben"]) yield* move(east, name, west)
+      yield* hasRows(west, `blocks WHERE account = ${id} AND NOT is_remote(target)`, 1)
+
+      const [movedBob, movedBen] = [yield* loggedIn(west, "bob"), yield* loggedIn(west, "ben")]
+      const replies = yield* Effect.forEach([movedBob, movedBen], (one) => call(one, "POST", `join/${link.code}`))
+      assert.deepStrictEqual(
+        replies.map(({ json, status }) => [status, /removed|banned/.exec(json.error)?.[0]]),
+        [[403, "removed"], [403, "banned"]]
+      )
+      yield* ok(owner, "DELETE", `groups/${id}/link`)
+      yield* ok(movedBob, "POST", `join/${(yield* ok(owner, "POST", `groups/${id}/link`)).link.code}`)
+    })
+  )
+
+  it.effect(
+    "has its sanctions as soon as it can log in, also if the move stops then",
+    Effect.fnUntraced(function*() {
+      const { east, signUp, west } = yield* Site
+      const { id } = yield* signUp(east, "rudi")
+      yield* query(east, `INSERT INTO sanctions (account, kind) VALUES (${id}, 'disable')`)
+      const links = losingAnswers(east.running().replication.links, (kind) => kind === "move-open")
+      yield* Effect.flip(move(east, "rudi", west, undefined, links))
+      const successor = yield* named(west, "rudi")
+      assert.deepInclude(successor, { remote: false, disabledAt: null })
+      yield* hasRows(west, `restrictions WHERE account = ${successor.id} AND frozen`, 1)
+      yield* move(east, "rudi", west)
+      assert.lengthOf(yield* query(east, `SELECT FROM sanctions WHERE account = ${successor.id}`), 1)
+    })
+  )
+
+  it.effect(
+    "stays a newcomer, and does not become one",
+    Effect.fnUntraced(function*() {
+      const { east, signUp, west } = yield* Site
+      const [, vouched] = [yield* signUp(east, "nina"), yield* signUp(east, "vera")]
+      yield* query(east, `UPDATE sign_ups SET vouched = true WHERE account = ${vouched.id}`)
+      yield* query(east, "INSERT INTO server_options VALUES ('spam_protection', 'true')")
+      for (const name of ["vera", "nina"]) yield* move(east, name, west)
+      const newcomers = query(west, "SELECT username FROM accounts WHERE NOT remote AND is_newcomer(id)")
+      const found = yield* People.until("nina is a newcomer", newcomers, (rows) => rows.length > 0)
+      assert.deepStrictEqual(found, [{ username: "nina" }])
+    })
+  )
+})
