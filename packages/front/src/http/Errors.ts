@@ -5,6 +5,14 @@ import * as Disk from "@rookery/observe/Disk"
 import * as Outages from "@rookery/observe/Outages"
 import { Schema } from "effect"
 import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
+import * as JsonText from "./JsonText.ts"
+import type { Mismatches, None } from "./Mismatches.ts"
+import type { ErrorBody, TypeOf } from "./Output.ts"
+
+type Details = NonNullable<TypeOf<typeof ErrorBody>["details"]>
+
+/** What is wrong with one field. */
+export type Detail = Details[string][number]
 
 export class ApiError extends Schema.TaggedError<ApiError>()("ApiError", {
   status: Schema.Int,
@@ -13,7 +21,7 @@ export class ApiError extends Schema.TaggedError<ApiError>()("ApiError", {
   code: Schema.optionalKey(Schema.String),
   description: Schema.optionalKey(Schema.String),
   /** Problems by field, for sign-up. */
-  details: Schema.optionalKey(Schema.Unknown),
+  details: Schema.optionalKey<Schema.Codec<Details>>(Schema.Any),
   /** Seconds after which the client may try again. */
   retryAfter: Schema.optionalKey(Schema.Int),
   /** Allowed methods of the path, for a 405. */
@@ -37,7 +45,7 @@ export const forbidden = (error = "This action is outside the authorized scopes"
 
 export const notFound = (error = "Record not found") => new ApiError({ status: 404, error })
 
-export const invalid = (error: string, details?: unknown) =>
+export const invalid = (error: string, details?: Details) =>
   new ApiError(details === undefined ? { status: 422, error } : { status: 422, error, details })
 
 /** Returns a 422 for a text that has few enough characters, but too many bytes (domain/text/TextLength.ts). */
@@ -99,12 +107,13 @@ export const tooMany = (limit: number, resetAt: number) =>
   })
 
 /** The JSON body of an error. */
-export const bodyOf = (failure: ApiError): string =>
-  JSON.stringify({
-    error: failure.error,
-    ...(failure.description === undefined ? {} : { error_description: failure.description }),
-    ...(failure.details === undefined ? {} : { details: failure.details })
-  })
+export const bodyOf = (failure: ApiError) => JsonText.of({
+  error: failure.error,
+  ...(failure.description === undefined ? {} : { error_description: failure.description }),
+  ...(failure.details === undefined ? {} : { details: failure.details })
+})
+
+type _Checked = None<Mismatches<JsonText.ValueOf<ReturnType<typeof bodyOf>>, TypeOf<typeof ErrorBody>>>
 
 export const noAccess = withCode(
   forbidden("Your network has no access to this server. Use another one, or ask its staff"),

@@ -28,6 +28,8 @@ export const parse = <A>(json: Piece<A>): A => JSON.parse(json.toString())
 
 export const bytesOf = <A>(json: Text<A>): Bytes<A> => unchecked(Buffer.from(json))
 
+export const textOf = <A>(json: Bytes<A>): Text<A> => unchecked(json.toString())
+
 export const list = <A>(items: ReadonlyArray<Piece<A>>): Text<ReadonlyArray<A>> => unchecked(`[${items.join()}]`)
 
 /** An object with the keys of `plain`, and then those of `rendered`, which must need no escaping. */

@@ -42,3 +42,11 @@ export type Without<Found> = [Found] extends [never] ? unknown : { readonly mism
 
 /** Like `Without`, for a function that takes both a presenter of `A` and its schema. */
 export type Exactly<A, Described> = Without<Mismatches<A, Described>>
+
+/** Compiles only if there are no mismatches. It is for JSON whose type reaches no route. */
+export type None<Found extends never> = Found
+
+/** The keys in a literal piece of JSON, such as `url` in `","url":"`. */
+export type KeysIn<Json> = Json extends `${infer Before}":${infer Rest}` ? AfterQuote<Before> | KeysIn<Rest> : never
+
+type AfterQuote<Text> = Text extends `${string}"${infer Rest}` ? AfterQuote<Rest> : Text

@@ -13,7 +13,9 @@ import { tokenOf } from "../../http/Authorize.ts"
 import * as BufferPool from "../../http/BufferPool.ts"
 import { type ApiError, badRequest, forbidden } from "../../http/Errors.ts"
 import type { Request, Route } from "../../http/Route.ts"
+import type { Account } from "../accounts/AccountSchemas.ts"
 import type { TokensAndKeys } from "../auth/Tokens.ts"
+import type { Status } from "../posts/PostSchemas.ts"
 import type { Key } from "./Keys.ts"
 
 export interface Needs {
@@ -32,7 +34,7 @@ const malformed = badRequest("X-Rookery-External-Ids must be true or false")
 
 interface Place {
   readonly entity: Record<string, unknown>
-  readonly key: "external_id" | "in_reply_to_account_external_id"
+  readonly key: keyof Account | keyof Status
   readonly account: AccountId
 }
 
@@ -45,7 +47,7 @@ const placesIn = (value: unknown): ReadonlyArray<Place> => {
   const text = value[isAccount ? "id" : "in_reply_to_account_id"]
   const id = typeof text === "string" ? Snowflake.parse(text) : undefined
   if (id === undefined) return inner
-  const key = isAccount ? "external_id" : "in_reply_to_account_external_id"
+  const key = isAccount ? "external_id" satisfies keyof Account : "in_reply_to_account_external_id"
   return [{ entity: value, key, account: AccountId.make(id) }, ...inner]
 }
 

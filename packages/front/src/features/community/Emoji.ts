@@ -3,13 +3,7 @@ import { type CustomEmoji, usedIn } from "@rookery/domain/community/CustomEmoji"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** The `CustomEmoji` entity. */
-export interface Entity {
-  readonly shortcode: string
-  readonly url: string
-  readonly static_url: string
-  readonly visible_in_picker: boolean
-  readonly category: string | null
-}
+export type Entity = ReturnType<typeof entity>
 
 export interface Catalogue {
   readonly all: ReadonlyArray<CustomEmoji>
@@ -27,7 +21,7 @@ const urlOf = (name: string, { mediaQuery, publicUrl }: Addresses): string => {
 export const entity = (
   { category, isAnimated, isInPicker, key, shortcode }: CustomEmoji,
   addresses: Addresses
-): Entity => {
+) => {
   const still = urlOf(`${key}.webp`, addresses)
   const url = isAnimated ? urlOf(`${key}-animated.webp`, addresses) : still
   return { shortcode, url, static_url: still, visible_in_picker: isInPicker, category }

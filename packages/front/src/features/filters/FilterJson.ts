@@ -1,5 +1,7 @@
 /** Filters as clients see them, in both versions of the API. */
 import type { Filter, FilteredPost, FilterKeyword, FilterMatch } from "@rookery/domain/filters/Filters"
+import type { None } from "../../http/Mismatches.ts"
+import type { StatusMismatches } from "../posts/PostSchemas.ts"
 
 const expiry = ({ expiresAt }: Filter): string | null => expiresAt === null ? null : new Date(expiresAt).toISOString()
 
@@ -32,12 +34,14 @@ export const v1Entity = (filter: Filter, { id, keyword, wholeWord }: FilterKeywo
   irreversible: filter.action === "hide"
 })
 
+const resultOf = (postId: bigint, { filter, isNamed, keywords }: FilterMatch) => ({
+  filter: outline(filter),
+  keyword_matches: keywords.length === 0 ? null : keywords,
+  status_matches: isNamed ? [String(postId)] : null
+})
+
+type _Checked = None<StatusMismatches<{ filtered: Array<ReturnType<typeof resultOf>> }>>
+
 /** The `FilterResult` entities of one post, as JSON without the brackets of the list. */
 export const results = (postId: bigint, matches: ReadonlyArray<FilterMatch>): Buffer =>
-  Buffer.from(
-    JSON.stringify(matches.map(({ filter, isNamed, keywords }) => ({
-      filter: outline(filter),
-      keyword_matches: keywords.length === 0 ? null : keywords,
-      status_matches: isNamed ? [String(postId)] : null
-    }))).slice(1, -1)
-  )
+  Buffer.from(JSON.stringify(matches.map((match) => resultOf(postId, match))).slice(1, -1))

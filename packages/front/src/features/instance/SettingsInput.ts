@@ -2,8 +2,9 @@
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
 import { Schema } from "effect"
+import type { Detail } from "../../http/Errors.ts"
 import type { Fields } from "../../http/input/Fields.ts"
-import { blank, type Detail } from "../logIn/passwords/NewPassword.ts"
+import { blank } from "../logIn/passwords/NewPassword.ts"
 
 /** The names in forms and in the API. */
 export const fieldNames = { title: "title", description: "description", contactEmail: "contact_email" } as const

@@ -21,17 +21,19 @@ export const liveCardOf = (link: Links.Link | undefined, card: Card | undefined)
   return card?.creatorId === undefined ? undefined : { kind: "creator", username: card.creator, id: card.creatorId }
 }
 
+type Creator = ReturnType<typeof AccountJson.entity>
+
 type Shown = Omit<Card, "creator" | "link">
 
 /** There are no embedded players, since they would load from other sites. */
-const entityOf = (card: Shown, addresses: Addresses, authorUrl: string | undefined, account: object | null) => {
+const entityOf = (card: Shown, addresses: Addresses, authorUrl: string | undefined, account: Creator | null) => {
   const { authorName: name, picture } = card
   return {
     url: card.url,
     title: card.title,
     description: card.description,
     language: card.language || null,
-    type: "link",
+    type: "link" as const,
     author_name: name,
     author_url: authorUrl ?? "",
     provider_name: card.siteName,

@@ -18,6 +18,7 @@ import {
   orNull,
   Text,
   Time,
+  type TypeOf,
   Url
 } from "../../http/Output.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
@@ -62,6 +63,8 @@ export const Notification = entity("Notification", "Something that somebody did,
   account: AccountSchemas.Account,
   status: orNull(PostSchemas.Status)
 }))
+
+export type Notification = TypeOf<typeof Notification>
 
 const NotificationGroup = entity("NotificationGroup", "Notifications of one kind about the same thing", () => ({
   ...shared(),

@@ -3,16 +3,23 @@ import { descriptions, has, type KindWith, type NotificationKind } from "@rooker
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
+import type { Exactly } from "../../http/Mismatches.ts"
 import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
+import type { Notification } from "./NotificationSchemas.ts"
 
 type Kind = KindWith<"entity">
 
+type Described<K extends Kind> = Notification[(typeof descriptions)[K]["entity"]]
+
 /** Returns entities by id, without the missing ones. */
-type Load = (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyMap<bigint, object>, StoreError>
+type Load<A = object> = (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyMap<bigint, A>, StoreError>
 
 export interface NotificationSubjects {
   /** Call it while the front starts. */
-  readonly provide: (kind: Kind, load: Load) => void
+  readonly provide: <K extends Kind, A extends object = never>(
+    kind: K & NoInfer<Exactly<A, Described<K>>>,
+    load: Load<A>
+  ) => void
   readonly loaders: ReadonlyMap<Kind, Load>
   /** For the emoji of likes. */
   readonly addresses: Addresses
@@ -45,7 +52,7 @@ export const load = (
       if (ids.length > 0) found.set(kind, yield* loader(ids))
     }
     return ({ emoji, isImportant, kind, subject = 0n }: About) => {
-      if (isImportant) return { important: true }
+      if (isImportant) return { important: true } satisfies Partial<Notification>
       if (!has(kind, "entity")) return ReactionJson.ofLike(emoji, subjects.addresses)
       const entity = found.get(kind)?.get(subject)
       return entity && { [descriptions[kind].entity]: entity }

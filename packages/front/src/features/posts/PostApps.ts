@@ -7,6 +7,7 @@ import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import { emptyState, type ViewerStateByPost } from "../../read/ViewerState.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { Status } from "./PostSchemas.ts"
 
 export interface PostApps {
   readonly addTo: (
@@ -39,7 +40,12 @@ export const make = (oauth: Pick<OAuthStore["Service"], "appById">): Effect.Effe
           oauth.appById(id!),
           (app) =>
             new Map(
-              app === undefined ? [] : [[id!, Buffer.from(JSON.stringify({ name: app.name, website: app.website }))]]
+              app === undefined
+                ? []
+                : [[
+                  id!,
+                  Buffer.from(JSON.stringify({ name: app.name, website: app.website } satisfies Status["application"]))
+                ]]
             )
         )
     }),

@@ -4,6 +4,7 @@ import { visibilities } from "@rookery/domain/posts/Post"
 import { failures } from "@rookery/domain/posts/ScheduleFailures"
 import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import { quoteStates } from "@rookery/domain/quotes/Quotes"
+import type { Mismatches } from "../../http/Mismatches.ts"
 import {
   about,
   Anything,
@@ -117,6 +118,9 @@ export const Status = entity("Status", "A post or a repost, as the caller sees i
 }))
 
 export type Status = TypeOf<typeof Status>
+
+/** A status is joined from pieces. Each module that renders some of its keys checks them with this. */
+export type StatusMismatches<Keys> = Mismatches<Keys, Partial<Status>>
 
 /** The text of a post for writing it again. */
 export const source = () => ({

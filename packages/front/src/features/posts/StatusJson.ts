@@ -18,6 +18,7 @@ import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
+import type { KeysIn, None, Without } from "../../http/Mismatches.ts"
 import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import { filled, type Slotted } from "../../read/json/Slots.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
@@ -27,6 +28,7 @@ import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
 import * as QuoteJson from "../quotes/QuoteJson.ts"
 import * as PartsJson from "./PartsJson.ts"
+import type { Status, StatusMismatches } from "./PostSchemas.ts"
 import * as ReactionJson from "./reactions/ReactionJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
@@ -132,6 +134,18 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
   acct: username
 })
 
+const tagEntity = (publicUrl: string) => (name: string) => ({ name, url: TextHtml.tagUrl(publicUrl, name) })
+
+type _Checked = None<
+  | Exclude<KeysIn<typeof viewerStateJson | typeof pollField>, keyof Status>
+  | StatusMismatches<{
+    mentions: Array<ReturnType<ReturnType<typeof mentionEntity>>>
+    tags: Array<ReturnType<ReturnType<typeof tagEntity>>>
+    group: ReturnType<ReturnType<typeof mentionEntity>>
+  }>
+  | StatusMismatches<Optional>
+>
+
 interface Optional {
   readonly card?: CardJson.Entity | null
   readonly activity_type?: string
@@ -145,28 +159,31 @@ interface Named {
   readonly liveCard: CardJson.LiveCard | undefined
 }
 
+const piece = <Json extends string>(json: Json & Without<Exclude<KeysIn<Json>, keyof Status>>): Buffer =>
+  Buffer.from(json)
+
 /** Constant parts of the JSON, in order. */
 const pieces = {
-  id: Buffer.from(`{"id":"`),
-  createdAt: Buffer.from(`","created_at":"`),
-  replyTo: Buffer.from(`","in_reply_to_id":`),
-  replyToAuthor: Buffer.from(`,"in_reply_to_account_id":`),
-  sensitive: Buffer.from(`,"sensitive":`),
-  spoiler: Buffer.from(`,"spoiler_text":`),
-  visibility: Buffer.from(`,"visibility":"`),
-  language: Buffer.from(`","language":`),
-  ofUri: Buffer.from("/statuses/"),
-  url: Buffer.from(`","url":"`),
-  replies: Buffer.from(`","replies_count":`),
-  reposts: Buffer.from(`,"reblogs_count":`),
-  likes: Buffer.from(`,"favourites_count":`),
-  quotes: Buffer.from(`,"quotes_count":`),
-  editedAt: Buffer.from(`,"edited_at":`),
-  content: Buffer.from(`,"content":`),
-  mentions: Buffer.from(`,"mentions":`),
-  tags: Buffer.from(`,"tags":`),
-  media: Buffer.from(`,"media_attachments":`),
-  account: Buffer.from(`,"account":`)
+  id: piece(`{"id":"`),
+  createdAt: piece(`","created_at":"`),
+  replyTo: piece(`","in_reply_to_id":`),
+  replyToAuthor: piece(`,"in_reply_to_account_id":`),
+  sensitive: piece(`,"sensitive":`),
+  spoiler: piece(`,"spoiler_text":`),
+  visibility: piece(`,"visibility":"`),
+  language: piece(`","language":`),
+  ofUri: piece("/statuses/"),
+  url: piece(`","url":"`),
+  replies: piece(`","replies_count":`),
+  reposts: piece(`,"reblogs_count":`),
+  likes: piece(`,"favourites_count":`),
+  quotes: piece(`,"quotes_count":`),
+  editedAt: piece(`,"edited_at":`),
+  content: piece(`,"content":`),
+  mentions: piece(`,"mentions":`),
+  tags: piece(`,"tags":`),
+  media: piece(`,"media_attachments":`),
+  account: piece(`,"account":`)
 }
 
 const writeId = (id: bigint | null): void => JsonBytes.ascii(id === null ? "null" : `"${id}"`)
@@ -268,10 +285,7 @@ const prefixOf = (post: Post, username: string, named: Named, addresses: Address
   JsonBytes.bytes(pieces.mentions)
   writeList(Groups.linkedPeople(post), mentionEntity(publicUrl))
   JsonBytes.bytes(pieces.tags)
-  writeList(TextTokens.shownTagsAmong(named.reading.tokens), (name) => ({
-    name,
-    url: TextHtml.tagUrl(publicUrl, name)
-  }))
+  writeList(TextTokens.shownTagsAmong(named.reading.tokens), tagEntity(publicUrl))
   JsonBytes.bytes(pieces.media)
   writeMedia(post, addresses)
   if (named.optional !== undefined) writeOptional(named.optional, named.liveCard)
@@ -281,12 +295,14 @@ const prefixOf = (post: Post, username: string, named: Named, addresses: Address
 }
 
 /** `application`, which only the author sees, must follow the viewer state. `poll` has one place in all tails. */
-const makeTail = (more: object, end: string): Buffer =>
+const makeTail = (more: Partial<Status>, end: string): Buffer =>
   Buffer.from(
-    `${viewerStateJson},${JSON.stringify({ application: null, poll: null, emojis: [], ...more }).slice(1, -1)},${end}`
+    `${viewerStateJson},${
+      JSON.stringify({ application: null, poll: null, emojis: [], ...more } satisfies Partial<Status>).slice(1, -1)
+    },${end}`
   )
 
-const makeTails = (more: object): Readonly<Record<QuotePolicy, Buffer>> => ({
+const makeTails = (more: Partial<Status>): Readonly<Record<QuotePolicy, Buffer>> => ({
   public: makeTail(more, QuoteJson.tailEnd("public")),
   followers: makeTail(more, QuoteJson.tailEnd("followers")),
   nobody: makeTail(more, QuoteJson.tailEnd("nobody"))

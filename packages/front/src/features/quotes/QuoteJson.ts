@@ -1,7 +1,9 @@
 /** The keys `quote_approval` and `quote` of a status. They depend on the viewer, and end its tail (StatusJson.ts). */
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/quotes/Quotes"
+import type { KeysIn, None } from "../../http/Mismatches.ts"
 import * as Slots from "../../read/json/Slots.ts"
+import type { Status } from "../posts/PostSchemas.ts"
 
 /** Both have the same length, so one can overwrite the other. JSON allows the spaces. */
 export const allowed = Buffer.from('"automatic"')
@@ -23,13 +25,17 @@ export const tailEnd = (policy: QuotePolicy): string =>
 /** The reposted status follows. It has the policy and the quote. */
 export const repostTailEnd = '"quote_approval":null,"quote":null,"reblog":'
 
+type _Checked = None<Exclude<KeysIn<typeof repostTailEnd>, keyof Status>>
+
 /** The `Quote` entity. `status` is JSON. */
 export const whole = (state: QuoteState, status: Buffer | undefined): Buffer =>
   Buffer.concat([Buffer.from(`{"state":"${state}","quoted_status":`), status ?? Buffer.from("null"), Buffer.from("}")])
 
 /** The `ShallowQuote` entity, for a quote inside a quoted post. */
 export const shallow = (state: QuoteState, id: bigint | undefined): Buffer =>
-  Buffer.from(JSON.stringify({ state, quoted_status_id: id === undefined ? null : String(id) }))
+  Buffer.from(
+    JSON.stringify({ state, quoted_status_id: id === undefined ? null : String(id) } satisfies Status["quote"])
+  )
 
 /**
  * Puts a link to the quoted post before the text of a quoting one, unless it has that link. Clients that know quotes

@@ -6,12 +6,14 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import { Effect } from "effect"
+import type { None } from "../../http/Mismatches.ts"
 import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
 import type { Relations } from "../../read/Relationships.ts"
 import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { StatusMismatches } from "../posts/PostSchemas.ts"
 import type { Thread, Threads } from "./Threads.ts"
 
 /** Whether the status of a post may depend on rules for replies. */
@@ -83,6 +85,8 @@ const keysOf = (
     folded_reply_ids: folded.length === 0 ? undefined : folded.map(String)
   }
 }
+
+type _Checked = None<StatusMismatches<ReturnType<typeof keysOf>>>
 
 export const addTo = (
   others: ViewerStates,

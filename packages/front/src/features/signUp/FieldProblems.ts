@@ -1,9 +1,8 @@
 /** Says in the reader's language what is wrong with the fields of a sign-up, or with a new password. */
 import { reasonMax } from "@rookery/domain/signUp/SignUp"
 import type { Words } from "@rookery/domain/words/Words"
-import type { ApiError } from "../../http/Errors.ts"
+import type { ApiError, Detail } from "../../http/Errors.ts"
 import type { Problems } from "../logIn/AccountPages.ts"
-import type { Detail } from "../logIn/passwords/NewPassword.ts"
 import * as PasswordRules from "../logIn/passwords/PasswordRules.ts"
 import { usernameMax } from "./SignUpRoutes.ts"
 

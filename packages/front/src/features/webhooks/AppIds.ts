@@ -5,19 +5,17 @@ import type { AppStore } from "@rookery/store/apps/AppStore"
 import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
+import type { Account } from "../accounts/AccountSchemas.ts"
+import type { Status } from "../posts/PostSchemas.ts"
 
 export interface Needs extends Pick<Deps, "hydration" | "reader"> {
   readonly apps: Pick<AppStore["Service"], "linksOf">
 }
 
-/** What matters here of any object in the data. */
-interface Entity {
-  readonly id?: string
-  /** Only accounts and mentions have it. */
-  readonly username?: string
-  readonly in_reply_to_id?: string | null
-  readonly in_reply_to_account_id?: string | null
-}
+/** Any object in the data. Only accounts and mentions have a `username`. */
+type Entity = Partial<Account & Status>
+
+const add = (entity: Entity, ids: Entity): Entity => Object.assign(entity, ids)
 
 /** Custom fields are the app's, whatever they look like. */
 const entitiesIn = (value: unknown): ReadonlyArray<Entity> =>
@@ -30,7 +28,7 @@ const addToReplies = Effect.fnUntraced(function*(deps: Needs, hook: Hook, entiti
     if (!entity.in_reply_to_id) continue
     const ids = [BigInt(entity.in_reply_to_id)]
     const [parent] = yield* hook.isPrivate ? deps.hydration.posts(ids) : deps.reader.visible(undefined, ids, "named")
-    Object.assign(entity, { in_reply_to_external_id: Parts.read(parent?.rendered.post.parts).externalId })
+    add(entity, { in_reply_to_external_id: Parts.read(parent?.rendered.post.parts).externalId })
   }
 })
 
@@ -44,8 +42,8 @@ const addToAccounts = Effect.fnUntraced(function*({ apps }: Needs, entities: Rea
   for (const [entity, id] of named) {
     const link = links.get(id)
     if (link === undefined) continue
-    if (entity.username === undefined) Object.assign(entity, { in_reply_to_account_external_id: link.externalId })
-    else Object.assign(entity, { external_id: link.externalId, app_id: String(link.app) })
+    if (entity.username === undefined) add(entity, { in_reply_to_account_external_id: link.externalId })
+    else add(entity, { external_id: link.externalId, app_id: String(link.app) })
   }
 })
 
@@ -59,12 +57,12 @@ export const addTo = Effect.fnUntraced(function*(deps: Needs, hook: Hook, json: 
 })
 
 /** What is deleted cannot be looked up, so its ids were kept with the delivery. */
-export const ofDeletedAccount = ({ appIds }: Delivery): object => ({
+export const ofDeletedAccount = ({ appIds }: Delivery) => ({
   external_id: appIds?.account,
   app_id: appIds?.app
 })
 
-export const ofDeletedPost = ({ appIds }: Delivery): object => ({
+export const ofDeletedPost = ({ appIds }: Delivery) => ({
   external_id: appIds?.post,
   account_external_id: appIds?.account,
   app_id: appIds?.app

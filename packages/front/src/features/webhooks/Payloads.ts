@@ -13,6 +13,8 @@ import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
 import { Data, Effect } from "effect"
+import * as JsonText from "../../http/JsonText.ts"
+import type { Mismatches, None } from "../../http/Mismatches.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as GroupJson from "../groups/GroupJson.ts"
 import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
@@ -20,6 +22,7 @@ import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
 import * as Notifications from "../notifications/Notifications.ts"
 import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import * as AppIds from "./AppIds.ts"
+import type { DataOf } from "./WebhookSchemas.ts"
 
 export type Needs = AppIds.Needs & AdminReportJson.Needs & GroupJson.Needs & Notifications.NotificationDeps & {
   readonly notifications: NotificationStore["Service"]
@@ -39,7 +42,7 @@ type Rendered<A> = Effect.Effect<A, StoreError | Withheld>
 /**
  * Returns JSON. Statuses stay text throughout, since their custom fields may have numbers that a double cannot hold.
  */
-type Render = (deps: Needs, hook: Hook, delivery: Delivery) => Rendered<string>
+type Render = (deps: Needs, hook: Hook, delivery: Delivery) => Rendered<JsonText.Text<unknown>>
 
 const accountRow = (deps: Needs, id: bigint): Rendered<AccountRow> =>
   Effect.flatMap(
@@ -51,30 +54,30 @@ const accountRow = (deps: Needs, id: bigint): Rendered<AccountRow> =>
 const participant = (deps: Needs, hook: Hook, id: bigint): Rendered<AccountRow> =>
   Effect.filterOrFail(accountRow(deps, id), (row) => hook.isPrivate || row.disabledAt === null, () => notPublic)
 
-const profileOf = ({ settings }: Needs, row: AccountRow): string => JSON.stringify(AccountJson.whole(row, settings))
+const profileOf = ({ settings }: Needs, row: AccountRow) => AccountJson.whole(row, settings)
 
 const statusOf = Effect.fnUntraced(function*({ hydration, reader }: Needs, hook: Hook, id: bigint) {
   const [item] = yield* hydration.posts([id])
   if (item === undefined) return yield* hydration.isUnavailable(id) ? unavailable : deleted
   if (!hook.isPrivate && (yield* reader.visible(undefined, [id], "named")).length === 0) return yield* notPublic
-  return (yield* reader.presentOne(undefined, item)).toString()
+  return JsonText.textOf(yield* reader.presentOne(undefined, item))
 })
 
 /** A private hook gets Mastodon's `Admin::Account`, and another one the public part of it. */
-const account: Render = Effect.fnUntraced(function*(deps, hook, { actor }) {
+const account = Effect.fnUntraced(function*(deps: Needs, hook: Hook, { actor }: Delivery) {
   if (hook.isPrivate) {
     const whole = (yield* AdminAccountJson.byIds(deps, [actor!])).get(actor!)
-    return whole === undefined ? yield* deleted : JSON.stringify(whole)
+    return whole === undefined ? yield* deleted : JsonText.of(whole)
   }
   const row = yield* accountRow(deps, actor!)
   if (row.pending === true) return yield* notPublic
   const shown = AccountJson.entity(row, deps.settings)
-  return JSON.stringify({ id: shown.id, username: shown.username, created_at: shown.created_at, account: shown })
+  return JsonText.of({ id: shown.id, username: shown.username, created_at: shown.created_at, account: shown })
 })
 
-const status: Render = (deps, hook, { object }) => statusOf(deps, hook, object!)
+const status = (deps: Needs, hook: Hook, { object }: Delivery) => statusOf(deps, hook, object!)
 
-const editedStatus: Render = Effect.fnUntraced(function*(deps, hook, delivery) {
+const editedStatus = Effect.fnUntraced(function*(deps: Needs, hook: Hook, delivery: Delivery) {
   // The announcement of the edit, or a lock, may not have reached this front's cache yet.
   deps.hydration.dropPost(delivery.object!)
   const [item] = yield* deps.hydration.posts([delivery.object!])
@@ -88,41 +91,41 @@ const factsOf = ({ hideCollections, locked }: AccountRow): number =>
 const isListed = (follower: AccountRow, followee: AccountRow): boolean =>
   FollowVisibility.isFollowVisible(factsOf(follower), factsOf(followee))
 
-const follow: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
+const follow = Effect.fnUntraced(function*(deps: Needs, hook: Hook, { actor, object }: Delivery) {
   const [follower, followee] = [yield* participant(deps, hook, actor!), yield* participant(deps, hook, object!)]
   // A follow can be queued before this datacenter knows that its target is a group, which may be private.
   if (!hook.isPrivate && (!Groups.isPerson(followee) || !isListed(follower, followee))) return yield* notPublic
-  return `{"account":${profileOf(deps, follower)},"target_account":${profileOf(deps, followee)}}`
+  return JsonText.of({ account: profileOf(deps, follower), target_account: profileOf(deps, followee) })
 })
 
-const favourite: Render = Effect.fnUntraced(function*(deps, hook, { actor, event, object }) {
+const favourite = Effect.fnUntraced(function*(deps: Needs, hook: Hook, { actor, event, object }: Delivery) {
   const liker = yield* participant(deps, hook, actor!)
   const emoji = event === "favourite.deleted" ? undefined : yield* deps.posts.emojiOf(liker.id, PostId.make(object!))
-  const more = JSON.stringify(ReactionJson.ofLike(emoji, deps.settings)).slice(1, -1)
-  return `{"account":${profileOf(deps, liker)},"status":${yield* statusOf(deps, hook, object!)}${more && `,${more}`}}`
+  const plain = { account: profileOf(deps, liker), ...ReactionJson.ofLike(emoji, deps.settings) }
+  return JsonText.object(plain, { status: yield* statusOf(deps, hook, object!) })
 })
 
 const groupOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, id: bigint) {
   const [entity] = yield* GroupJson.entities(deps, undefined, yield* deps.groups.store.byIds([AccountId.make(id)]))
   if (entity === undefined) return yield* deleted
-  return hook.isPrivate || entity.visibility === "public" ? JSON.stringify(entity) : yield* notPublic
+  return hook.isPrivate || entity.visibility === "public" ? JsonText.of(entity) : yield* notPublic
 })
 
-const group: Render = (deps, hook, { object }) => groupOf(deps, hook, object!)
+const group = (deps: Needs, hook: Hook, { object }: Delivery) => groupOf(deps, hook, object!)
 
-const membership: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
+const membership = Effect.fnUntraced(function*(deps: Needs, hook: Hook, { actor, object }: Delivery) {
   const [member, joined] = [yield* participant(deps, hook, actor!), yield* participant(deps, hook, object!)]
   if (!hook.isPrivate && !isListed(member, joined)) return yield* notPublic
-  return `{"account":${profileOf(deps, member)},"group":${yield* groupOf(deps, hook, object!)}}`
+  return JsonText.object({ account: profileOf(deps, member) }, { group: yield* groupOf(deps, hook, object!) })
 })
 
-const report: Render = Effect.fnUntraced(function*(deps, _hook, { object }) {
+const report = Effect.fnUntraced(function*(deps: Needs, _hook: Hook, { object }: Delivery) {
   const [entity] = yield* AdminReportJson.entities(deps, yield* deps.moderation.reportsByIds([object!]))
-  return entity === undefined ? yield* deleted : JSON.stringify(entity)
+  return entity === undefined ? yield* deleted : JsonText.of(entity)
 })
 
 /** The notification as its recipient sees it now. */
-const notification: Render = Effect.fnUntraced(function*(deps, _hook, { actor, object }) {
+const notification = Effect.fnUntraced(function*(deps: Needs, _hook: Hook, { actor, object }: Delivery) {
   const recipient = yield* accountRow(deps, actor!)
   if (recipient.disabledAt !== null || recipient.frozen === true) return yield* hidden
   const filter = { kinds, from: undefined, includeFiltered: false }
@@ -136,13 +139,13 @@ const notification: Render = Effect.fnUntraced(function*(deps, _hook, { actor, o
   if (shown === undefined) {
     return yield* row.object !== null && deps.hydration.isUnavailable(row.object) ? unavailable : hidden
   }
-  return `{"account":${profileOf(deps, recipient)},"notification":${Notifications.json(shown)}}`
+  return JsonText.object({ account: profileOf(deps, recipient) }, { notification: Notifications.json(shown) })
 })
 
-const fixed = (data: (delivery: Delivery) => object): Render => (_deps, _hook, delivery) =>
-  Effect.succeed(JSON.stringify(data(delivery)))
+const fixed = <A>(data: (delivery: Delivery) => A) => (_deps: Needs, _hook: Hook, delivery: Delivery) =>
+  Effect.succeed(JsonText.of(data(delivery)))
 
-const renderers: Readonly<Record<Webhooks.EventOrPing, Render>> = {
+const renderers = {
   "ping": fixed(({ hook }) => ({ webhook_id: String(hook) })),
   "account.created": account,
   "account.approved": account,
@@ -168,7 +171,13 @@ const renderers: Readonly<Record<Webhooks.EventOrPing, Render>> = {
   "report.created": report,
   "report.updated": report,
   "notification.created": notification
-}
+} satisfies Record<Webhooks.EventOrPing, Render>
+
+type Sent<Type extends Webhooks.EventOrPing> = JsonText.ValueOf<Effect.Success<ReturnType<(typeof renderers)[Type]>>>
+
+type _Checked = None<
+  { [Type in Webhooks.EventOrPing]: `${Type}${Mismatches<Sent<Type>, DataOf<Type>>}` }[Webhooks.EventOrPing]
+>
 
 /** Returns the bytes that are signed and sent. */
 export const bodyOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, delivery: Delivery) {
@@ -177,6 +186,7 @@ export const bodyOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, deliv
     return yield* new Withheld({ reason: "only a newer version of Rookery knows this event", isTemporary: true })
   }
   if (event !== "ping" && !hook.isPrivate && deps.settings.withholdsFromHooks?.() === true) return yield* membersOnly
-  const data = yield* AppIds.addTo(deps, hook, yield* renderers[event](deps, hook, delivery))
+  const render: Render = renderers[event]
+  const data = yield* AppIds.addTo(deps, hook, yield* render(deps, hook, delivery))
   return Buffer.from(`{"type":"${event}","timestamp":"${happenedAt.toISOString()}","data":${data}}`)
 })

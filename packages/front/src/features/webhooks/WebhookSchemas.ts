@@ -16,6 +16,7 @@ import {
   type Shape,
   Text,
   Time,
+  type TypeOf,
   Url
 } from "../../http/Output.ts"
 import { Account, appIds } from "../accounts/AccountSchemas.ts"
@@ -92,3 +93,8 @@ export const WebhookEvent = named("WebhookEvent", "What a webhook receives. `typ
     eventOf(["report.created", "report.updated"], AdminReport),
     eventOf(["notification.created"], object({ account: Account, notification: Notification }))
   ))
+
+/** The `data` of one type of event. */
+export type DataOf<Type, Event = TypeOf<typeof WebhookEvent>> = Event extends { type: infer Types; data: infer Data }
+  ? Type extends Types ? Data : never
+  : never

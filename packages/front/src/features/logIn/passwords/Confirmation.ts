@@ -3,13 +3,12 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { type ApiError, invalid } from "../../../http/Errors.ts"
+import { type ApiError, type Detail, invalid } from "../../../http/Errors.ts"
 import type { Request } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
 import { remainingAccount } from "../../RouteSteps.ts"
 import * as Steps from "../Steps.ts"
 import { logIn } from "./LogIn.ts"
-import type { Detail } from "./NewPassword.ts"
 
 export type Needs = Parameters<typeof logIn>[0]
 

@@ -4,16 +4,10 @@ import { Effect } from "effect"
 import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
-import { type ApiError, invalid } from "../../../http/Errors.ts"
+import { type ApiError, type Detail, invalid } from "../../../http/Errors.ts"
 import type { Request } from "../../../http/Route.ts"
 import * as PasswordRules from "./PasswordRules.ts"
 import * as Passwords from "./Passwords.ts"
-
-/** What is wrong with a field. */
-export interface Detail {
-  readonly error: string
-  readonly description: string
-}
 
 export const blank: Detail = { error: "ERR_BLANK", description: "can't be blank" }
 

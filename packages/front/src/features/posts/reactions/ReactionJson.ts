@@ -2,8 +2,10 @@
 import { isShortcode } from "@rookery/domain/community/CustomEmoji"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
 import type { Addresses } from "../../../http/Addresses.ts"
+import type { None } from "../../../http/Mismatches.ts"
 import * as JsonBytes from "../../../read/json/JsonBytes.ts"
 import * as Emoji from "../../community/Emoji.ts"
+import type { StatusMismatches } from "../PostSchemas.ts"
 
 type Picture = Partial<Pick<Emoji.Entity, "static_url" | "url">>
 
@@ -23,8 +25,10 @@ export const entities = (counts: Reactions.Counts | undefined, addresses: Addres
     return picture === undefined ? [] : [{ name, count, ...picture }]
   })
 
+type _Checked = None<StatusMismatches<{ reactions: Array<ReturnType<typeof entities>[number] & { me: boolean }> }>>
+
 /** The keys of a notification or a webhook about one like. */
-export const ofLike = (name: string | undefined, addresses: Addresses): object => {
+export const ofLike = (name: string | undefined, addresses: Addresses) => {
   const picture = name === undefined ? undefined : pictureOf(name, addresses)
   return picture === undefined
     ? {}
