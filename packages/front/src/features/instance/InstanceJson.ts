@@ -168,20 +168,13 @@ export const extendedDescription = (settings: FrontSettings, changedAt?: number)
   }
 }
 
-const nodeinfoWith = <Usage>(settings: FrontSettings, usage: Usage) => ({
+/** Without `totals`, it has no counts. */
+export const nodeinfo = (settings: FrontSettings, totals: Totals | undefined) => ({
   version: "2.0",
   software: { name: "rookery", version: settings.version },
   protocols: [],
   services: { outbound: [], inbound: [] },
-  usage,
+  usage: { users: { total: totals?.accounts, activeMonth: totals?.activeMonth }, localPosts: totals?.posts },
   openRegistrations: settings.registrationsOpen,
   metadata: { nodeName: settings.title, upstream: { name: "mastodon" } }
 })
-
-export const nodeinfo = (settings: FrontSettings, totals: Totals) =>
-  nodeinfoWith(settings, {
-    users: { total: totals.accounts, activeMonth: totals.activeMonth },
-    localPosts: totals.posts
-  })
-
-export const nodeinfoWithoutCounts = (settings: FrontSettings) => nodeinfoWith(settings, { users: {} })

@@ -40,7 +40,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const withTotals = <A>(pattern: string, render: (totals: InstanceJson.Totals) => A) =>
     route("GET", pattern, open, () => Effect.map(publicTotals, (now) => Answer.json(render(now))))
   const nodeinfo = (now: InstanceJson.Totals | undefined) => ({
-    ...Answer.json(now ? InstanceJson.nodeinfo(settings, now) : InstanceJson.nodeinfoWithoutCounts(settings)),
+    ...Answer.json(InstanceJson.nodeinfo(settings, now)),
     type: nodeinfoType
   })
   return [

@@ -11,6 +11,7 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as JsonText from "../../http/JsonText.ts"
+import type { KeysIn, None } from "../../http/Mismatches.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
@@ -59,6 +60,15 @@ const Context = Output.object({
   )
 })
 
+const pieces = {
+  ancestors: '{"ancestors":',
+  descendants: ',"descendants":',
+  hasHidden: ',"has_hidden_replies":true',
+  isCut: ',"truncated":true'
+} as const
+
+type _Checked = None<Exclude<KeysIn<(typeof pieces)[keyof typeof pieces]>, keyof Output.TypeOf<typeof Context>>>
+
 const context = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
@@ -88,11 +98,11 @@ const context = (deps: Needs) =>
         { concurrency: 2 }
       )
       const body = JsonText.unchecked<Output.TypeOf<typeof Context>>(Buffer.concat([
-        Buffer.from('{"ancestors":'),
+        Buffer.from(pieces.ancestors),
         ancestors!,
-        Buffer.from(',"descendants":'),
+        Buffer.from(pieces.descendants),
         descendants!,
-        Buffer.from(`${page.hasHidden ? ',"has_hidden_replies":true' : ""}${page.isCut ? ',"truncated":true' : ""}}`)
+        Buffer.from(`${page.hasHidden ? pieces.hasHidden : ""}${page.isCut ? pieces.isCut : ""}}`)
       ]))
       const kept = `page_size=${limit}${input.with_hidden === true ? "&with_hidden=true" : ""}`
       const link = page.next &&

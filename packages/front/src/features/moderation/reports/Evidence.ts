@@ -28,6 +28,7 @@ export interface Needs extends Pick<Deps, "reader" | "remotePosts" | "settings">
 export type Profile = ReturnType<typeof AccountJson.whole>
 
 export interface Status extends PostSchemas.Status {
+  readonly earlier_versions?: Effect.Success<ReturnType<typeof earlierVersions>>
   /** In a copy: the post that it quoted, unless that was revoked. */
   readonly quoted_id?: string | undefined
 }

@@ -30,9 +30,7 @@ type _Checked = None<StatusMismatches<{ reactions: Array<ReturnType<typeof entit
 /** The keys of a notification or a webhook about one like. */
 export const ofLike = (name: string | undefined, addresses: Addresses) => {
   const picture = name === undefined ? undefined : pictureOf(name, addresses)
-  return picture === undefined
-    ? {}
-    : { emoji: Reactions.qualified(name!), ...picture.static_url && { emoji_url: picture.static_url } }
+  return { emoji: picture && Reactions.qualified(name!), emoji_url: picture?.static_url }
 }
 
 /** What the slot of a reaction holds. */
