@@ -1,7 +1,7 @@
 /** The answer of a route's handler. The body is sent unchanged. */
 
 import type { Readable } from "node:stream"
-import * as JsonText from "./JsonText.ts"
+import * as JsonText from "./json/JsonText.ts"
 
 export type Body = string | Uint8Array
 

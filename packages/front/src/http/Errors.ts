@@ -5,8 +5,8 @@ import * as Disk from "@rookery/observe/Disk"
 import * as Outages from "@rookery/observe/Outages"
 import { Schema } from "effect"
 import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
-import * as JsonText from "./JsonText.ts"
-import type { Mismatches, None } from "./Mismatches.ts"
+import * as JsonText from "./json/JsonText.ts"
+import type { Mismatches, None } from "./json/Mismatches.ts"
 import type { ErrorBody, TypeOf } from "./Output.ts"
 
 type Details = NonNullable<TypeOf<typeof ErrorBody>["details"]>

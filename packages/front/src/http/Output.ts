@@ -3,7 +3,7 @@
  * write their JSON themselves, and `documented` compares its type with theirs.
  */
 import { Schema } from "effect"
-import { recordOf } from "./Records.ts"
+import { recordOf } from "./json/Records.ts"
 
 declare const described: unique symbol
 

@@ -14,8 +14,8 @@ import type { Fields } from "./input/Fields.ts"
 import type { Reader } from "./input/Input.ts"
 import type { Spool, SpooledFile } from "./input/Spool.ts"
 import type { FileNames, KindLimit } from "./input/Upload.ts"
-import type { Holding } from "./JsonText.ts"
-import type { Mismatches, Without } from "./Mismatches.ts"
+import type { Holding } from "./json/JsonText.ts"
+import type { Mismatches, Without } from "./json/Mismatches.ts"
 import type { Answers, FileOutcome, JsonOf, Shape } from "./Output.ts"
 
 export interface Request extends Provable {

@@ -15,7 +15,7 @@ import * as SideLoads from "../cache/SideLoads.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
 import * as ProfileNames from "../features/accounts/ProfileNames.ts"
 import type { Addresses } from "../http/Addresses.ts"
-import * as JsonText from "../http/JsonText.ts"
+import * as JsonText from "../http/json/JsonText.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as JsonBytes from "./json/JsonBytes.ts"
 

@@ -1,7 +1,7 @@
 /** Answers that the compiler must refuse, since they differ from their schema. `npm run check` compiles it; nothing runs it. */
 import { Effect } from "effect"
 import * as Answer from "../../src/http/Answer.ts"
-import * as JsonText from "../../src/http/JsonText.ts"
+import * as JsonText from "../../src/http/json/JsonText.ts"
 import * as Output from "../../src/http/Output.ts"
 import { documented, open, route } from "../../src/http/Route.ts"
 

@@ -2,7 +2,7 @@
 import type { Conversation } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import * as JsonText from "../../http/JsonText.ts"
+import * as JsonText from "../../http/json/JsonText.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 

@@ -1,6 +1,6 @@
 /** Filters as clients see them, in both versions of the API. */
 import type { Filter, FilteredPost, FilterKeyword, FilterMatch } from "@rookery/domain/filters/Filters"
-import type { None } from "../../http/Mismatches.ts"
+import type { None } from "../../http/json/Mismatches.ts"
 import type { StatusMismatches } from "../posts/PostSchemas.ts"
 
 const expiry = ({ expiresAt }: Filter): string | null => expiresAt === null ? null : new Date(expiresAt).toISOString()

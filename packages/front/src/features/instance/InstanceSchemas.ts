@@ -3,6 +3,7 @@ import * as FileFormats from "@rookery/domain/files/FileFormats"
 import * as Options from "@rookery/domain/instance/Options"
 import { Schema } from "effect"
 import type { Reader } from "../../http/input/Input.ts"
+import { recordOf } from "../../http/json/Records.ts"
 import {
   about,
   Anything,
@@ -21,7 +22,6 @@ import {
   Text,
   Url
 } from "../../http/Output.ts"
-import { recordOf } from "../../http/Records.ts"
 import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 
 const counts = <Name extends string>(...names: ReadonlyArray<Name>) => each(names, Count)

@@ -3,7 +3,7 @@ import { descriptions, has, type KindWith, type NotificationKind } from "@rooker
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
-import type { Exactly } from "../../http/Mismatches.ts"
+import type { Exactly } from "../../http/json/Mismatches.ts"
 import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import type { Notification } from "./NotificationSchemas.ts"
 

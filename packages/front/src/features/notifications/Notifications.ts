@@ -11,7 +11,7 @@ import type {
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import * as JsonText from "../../http/JsonText.ts"
+import * as JsonText from "../../http/json/JsonText.ts"
 import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import type { Reader } from "../../read/Reader.ts"

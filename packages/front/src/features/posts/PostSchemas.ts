@@ -4,7 +4,7 @@ import { visibilities } from "@rookery/domain/posts/Post"
 import { failures } from "@rookery/domain/posts/ScheduleFailures"
 import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import { quoteStates } from "@rookery/domain/quotes/Quotes"
-import type { Mismatches } from "../../http/Mismatches.ts"
+import type { Mismatches } from "../../http/json/Mismatches.ts"
 import {
   about,
   Anything,

@@ -18,7 +18,7 @@ import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
-import type { KeysIn, None, Without } from "../../http/Mismatches.ts"
+import type { KeysIn, None } from "../../http/json/Mismatches.ts"
 import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import { filled, type Slotted } from "../../read/json/Slots.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
@@ -30,6 +30,7 @@ import * as QuoteJson from "../quotes/QuoteJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 import type { Status, StatusMismatches } from "./PostSchemas.ts"
 import * as ReactionJson from "./reactions/ReactionJson.ts"
+import { pieces } from "./StatusPieces.ts"
 import * as TextHtml from "./TextHtml.ts"
 
 export interface RenderedPost extends Slotted {
@@ -136,15 +137,13 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
 
 const tagEntity = (publicUrl: string) => (name: string) => ({ name, url: TextHtml.tagUrl(publicUrl, name) })
 
-type _Checked = None<
-  | Exclude<KeysIn<typeof viewerStateJson | typeof pollField>, keyof Status>
-  | StatusMismatches<{
-    mentions: Array<ReturnType<ReturnType<typeof mentionEntity>>>
-    tags: Array<ReturnType<ReturnType<typeof tagEntity>>>
-    group: ReturnType<ReturnType<typeof mentionEntity>>
-  }>
-  | StatusMismatches<Optional>
->
+type Mention = ReturnType<ReturnType<typeof mentionEntity>>
+type Tag = ReturnType<ReturnType<typeof tagEntity>>
+
+type _Checked = [
+  None<Exclude<KeysIn<typeof viewerStateJson | typeof pollField>, keyof Status>>,
+  None<StatusMismatches<Optional & { mentions: Array<Mention>; tags: Array<Tag>; group: Mention }>>
+]
 
 interface Optional {
   readonly card?: CardJson.Entity | null
@@ -157,33 +156,6 @@ interface Named {
   /** The keys of its optional content. Undefined if the tail has their defaults. */
   readonly optional: Optional | undefined
   readonly liveCard: CardJson.LiveCard | undefined
-}
-
-const piece = <Json extends string>(json: Json & Without<Exclude<KeysIn<Json>, keyof Status>>): Buffer =>
-  Buffer.from(json)
-
-/** Constant parts of the JSON, in order. */
-const pieces = {
-  id: piece(`{"id":"`),
-  createdAt: piece(`","created_at":"`),
-  replyTo: piece(`","in_reply_to_id":`),
-  replyToAuthor: piece(`,"in_reply_to_account_id":`),
-  sensitive: piece(`,"sensitive":`),
-  spoiler: piece(`,"spoiler_text":`),
-  visibility: piece(`,"visibility":"`),
-  language: piece(`","language":`),
-  ofUri: piece("/statuses/"),
-  url: piece(`","url":"`),
-  replies: piece(`","replies_count":`),
-  reposts: piece(`,"reblogs_count":`),
-  likes: piece(`,"favourites_count":`),
-  quotes: piece(`,"quotes_count":`),
-  editedAt: piece(`,"edited_at":`),
-  content: piece(`,"content":`),
-  mentions: piece(`,"mentions":`),
-  tags: piece(`,"tags":`),
-  media: piece(`,"media_attachments":`),
-  account: piece(`,"account":`)
 }
 
 const writeId = (id: bigint | null): void => JsonBytes.ascii(id === null ? "null" : `"${id}"`)

@@ -1,7 +1,7 @@
 /** The keys `quote_approval` and `quote` of a status. They depend on the viewer, and end its tail (StatusJson.ts). */
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/quotes/Quotes"
-import type { KeysIn, None } from "../../http/Mismatches.ts"
+import type { KeysIn, None } from "../../http/json/Mismatches.ts"
 import * as Slots from "../../read/json/Slots.ts"
 import type { Status } from "../posts/PostSchemas.ts"
 

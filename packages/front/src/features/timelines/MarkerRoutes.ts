@@ -4,7 +4,7 @@ import type { Marker, NotificationPolicyStore } from "@rookery/store/notificatio
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import { recordOf } from "../../http/Records.ts"
+import { recordOf } from "../../http/json/Records.ts"
 import { documented, personal, type Route } from "../../http/Route.ts"
 import * as TimelineSchemas from "./TimelineSchemas.ts"
 

@@ -56,7 +56,7 @@ const itemOf = (reading: Entries.Reading, to: Recipient, shown: Shown): Item | u
     )
     return { id, topic: kind === "follow_request" ? "follow_requests" : "groups", entry }
   }
-  if (shown.row.isImportant && to.groups === true && !status.muted) {
+  if (shown.row.isImportant && to.groups && !status.muted) {
     const link = settings.publicUrl + Headline.pathOf({ type: kind, account: status.account, status, important: true })
     const entry = { ...Entries.ofPost(reading, status, words.push.important), link }
     return { id, topic: "groups", entry, post: BigInt(status.id) }
@@ -94,7 +94,7 @@ const itemsOf = Effect.fnUntraced(function*(needs: Needs, to: Recipient) {
   const items: Array<Item> = []
   for (const shown of visible) {
     const item = itemOf(reading, to, shown)
-    if (item === undefined || to[item.topic] !== true) continue
+    if (item === undefined || !to[item.topic]) continue
     // Reading a conversation does not move the marker of notifications.
     const isRead = item.topic === "messages" &&
       !(yield* needs.conversations.ofPost(shown.row.object!, [to.id])).some(({ unread }) => unread)

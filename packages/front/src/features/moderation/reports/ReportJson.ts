@@ -7,7 +7,7 @@ import type { Report, ReportStore } from "@rookery/store/moderation/reports/Repo
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
-import * as JsonText from "../../../http/JsonText.ts"
+import * as JsonText from "../../../http/json/JsonText.ts"
 import type { Hydrated } from "../../../read/Hydration.ts"
 import { optionsOf } from "../../../Settings.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"

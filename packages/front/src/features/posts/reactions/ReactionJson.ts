@@ -2,7 +2,7 @@
 import { isShortcode } from "@rookery/domain/community/CustomEmoji"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
 import type { Addresses } from "../../../http/Addresses.ts"
-import type { None } from "../../../http/Mismatches.ts"
+import type { None } from "../../../http/json/Mismatches.ts"
 import * as JsonBytes from "../../../read/json/JsonBytes.ts"
 import * as Emoji from "../../community/Emoji.ts"
 import type { StatusMismatches } from "../PostSchemas.ts"
