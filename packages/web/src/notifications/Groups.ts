@@ -10,10 +10,8 @@ export type Kind = Exclude<NotificationKind, KindWith<"isOwn" | "isStaff">>
 
 export type AppMessage = Entity<"AppMessage">
 
-type Details = Pick<
-  Entity<"NotificationGroup">,
-  "appMessage" | "deletedGroup" | "emoji" | "emojiUrl" | "important" | "moderationWarning" | "report" | "roleChange"
->
+/** The response's other fields, such as the report of an `admin.report`. */
+type Details = Partial<Entity<"NotificationGroup">>
 
 export interface Group<K = NotificationKind> extends Details {
   readonly id: string
@@ -41,37 +39,19 @@ export const groupsOf = (
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
     if (kind === undefined) return []
-    const {
-      appMessage,
-      deletedGroup,
-      emoji,
-      emojiUrl,
-      group: place,
-      important,
-      moderationWarning,
-      report,
-      roleChange
-    } = group
     const postId = group.statusId ?? undefined
     const isChatLine = (kind === "mention" || kind === "quote") &&
       statuses.some(({ id, visibility }) => id === postId && visibility === "direct")
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
     return people.length === 0 ? [] : [{
+      ...group,
       id: group.groupKey,
       kind,
       count: Math.max(group.notificationsCount, people.length),
       people,
       postId,
       ...(isChatLine && { isChatLine }),
-      ...(report && { report }),
-      ...(moderationWarning && { moderationWarning }),
-      ...(deletedGroup && { deletedGroup }),
-      ...(roleChange && { roleChange }),
-      ...(place && { place }),
-      ...(emoji && { emoji }),
-      ...(emojiUrl && { emojiUrl }),
-      ...(appMessage && { appMessage }),
-      ...(important && { important }),
+      ...(group.group && { place: group.group }),
       newestId: group.pageMaxId!,
       at: group.latestPageNotificationAt!
     }]
