@@ -7,7 +7,7 @@ const text = "名,b\r\n1,2\r\n"
 const utf16 = (content: string) => Buffer.from(content, "utf16le")
 
 it.each(legacyNames)("refuses $name in $encoding, unless that encoding is named", ({ encoding, name, save }) => {
-  expect(() => decode(save(name))).toThrow(new NotText("it is not UTF-8 text"))
+  expect(() => decode(save(name))).toThrow(/^it is not UTF-8 text$/)
   expect(decode(save(name), encoding)).toBe(name)
 })
 
@@ -19,7 +19,7 @@ it("reads UTF-8, or what a byte order mark says, whichever encoding is named", (
 })
 
 it("reads UTF-16 without a mark only by its name", () => {
-  expect(() => decode(utf16("a,b\n"))).toThrow(/NUL characters.*UTF-16/)
+  expect(() => decode(utf16("a,b\n"))).toThrow("it has NUL characters")
   expect(decode(utf16(text), "utf-16le")).toBe(text)
 })
 

@@ -1,8 +1,7 @@
 /** Reads an oEmbed document, in JSON or XML. Its `html` is never used, since that would load from other sites. */
 import { lengthsMax } from "@rookery/domain/links/Card"
 import { Option, Schema } from "effect"
-import * as PageEncoding from "./PageEncoding.ts"
-import { lineOf, type PageTags } from "./PageTags.ts"
+import { legibleLineOf, type PageTags } from "./PageTags.ts"
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -30,12 +29,12 @@ const fieldsOfXml = async (xml: string): Promise<Fields> => {
 
 /** Returns the page's tags with the document's title, and with what else they lack. */
 export const addTo = async (tags: PageTags, bytes: Buffer, url: URL): Promise<PageTags> => {
-  const text = (await PageEncoding.decode(bytes, "text/plain; charset=utf-8"))?.trimStart()
-  if (text === undefined) return tags
+  const { decodeLossy } = await import("@rookery/domain/text/Encoding")
+  const text = decodeLossy(bytes).trimStart()
   const document = text.startsWith("<") ? await fieldsOfXml(text) : Option.getOrUndefined(fieldsOfJson(text))
   const line = (name: string, lengthMax: number): string => {
     const value = document?.[name]
-    return typeof value === "string" ? lineOf(value, lengthMax) : ""
+    return typeof value === "string" ? legibleLineOf(value, lengthMax) : ""
   }
   const source = line("thumbnail_url", lengthsMax.url)
   const thumbnail = source === "" ? undefined : URL.parse(source, url.href)?.href

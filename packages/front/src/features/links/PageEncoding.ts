@@ -5,13 +5,16 @@ import { MIMEType } from "node:util"
 /** Many pages declare their encoding after long scripts or comments. The search blocks the event loop. */
 const maxPrescanBytes = 128 * 1024
 
-/** Undefined if the page is not text in that encoding. */
-export const decode = async (bytes: Buffer, contentType: string): Promise<string | undefined> => {
+/**
+ * Returns the text that browsers show. A second text follows if the page itself declares another encoding than its
+ * header. Bad bytes become U+FFFD.
+ */
+export const readingsOf = async (bytes: Buffer, contentType: string): Promise<ReadonlyArray<string>> => {
   const { default: sniff } = await import("html-encoding-sniffer")
-  const { makeDecoder } = await import("@rookery/domain/text/Encoding")
+  const { decodeLossy } = await import("@rookery/domain/text/Encoding")
   const type = Result.getOrUndefined(Result.try(() => new MIMEType(contentType)))
   const transportLayerEncodingLabel = type?.params.get("charset") ?? undefined
   const encoding = sniff(bytes, { transportLayerEncodingLabel, defaultEncoding: "UTF-8", maxPrescanBytes })
-  // Not as the last part, since our size limit may have cut the page within a character.
-  return Result.getOrUndefined(Result.try(() => makeDecoder(encoding)(bytes, false)))
+  const own = transportLayerEncodingLabel ? sniff(bytes, { defaultEncoding: encoding, maxPrescanBytes }) : encoding
+  return Array.from(new Set([encoding, own]), (name) => decodeLossy(bytes, name))
 }

@@ -82,6 +82,18 @@ export const lineOf = (text: string, lengthMax: number): string => {
   return (line.length <= lengthMax ? line : `${line.slice(0, lengthMax - 1)}…`).replaceAll(/\p{Cs}/gu, "")
 }
 
+/** Empty if the line is garbled: U+FFFD stands for bad bytes, and ESC for ISO-2022-JP that was not declared. */
+export const legibleLineOf = (text: string, lengthMax: number): string => {
+  const line = lineOf(text.replaceAll("\x1b", "\uFFFD"), lengthMax)
+  return line.includes("\uFFFD") ? "" : line
+}
+
+/** Takes a text as each reading of the page has it. Empty if they differ. */
+const agreed = ([text = "", other = text]: ReadonlyArray<string>): string => text === other ? text : ""
+
+const firstOf = ({ tags }: Parsed, names: ReadonlyArray<string>): string =>
+  names.map((name) => tags.get(name)).find(Boolean) ?? ""
+
 /** Web servers refuse longer requests. Signed addresses of pictures are often longer than a link may be. */
 const addressLengthMax = 8_192
 
@@ -113,7 +125,7 @@ const picturesOf = ({ pictureTags, tags }: Parsed, base: string): ReadonlyArray<
     if (url === undefined || !["http:", "https:"].includes(url.protocol) || pictures.has(url.href)) continue
     // Many pages have one description, in any place.
     const general = pictures.size === 0 ? tags.get("og:image:alt") ?? tags.get("twitter:image:alt") : undefined
-    pictures.set(url.href, lineOf(descriptionOf(name, position) ?? general ?? "", lengthsMax.description))
+    pictures.set(url.href, legibleLineOf(descriptionOf(name, position) ?? general ?? "", lengthsMax.description))
     if (pictures.size === picturesMax) break
   }
   return Array.from(pictures, ([url, description]) => ({ url, description }))
@@ -135,8 +147,9 @@ const targetOf = (refresh: string): string => {
 }
 
 /**
- * Returns undefined for a page that cannot be decoded, or has no title and points to none either. `ownHost` is the host
- * in the addresses of this server's accounts. `refresh` is the header of that name.
+ * Returns undefined for a page that has no title and points to none either. A text is left out if it is garbled, or
+ * differs between the two encodings that a page declares. `ownHost` is the host in the addresses of this server's
+ * accounts. `refresh` is the header of that name.
  */
 export const read = async (
   bytes: Buffer,
@@ -145,30 +158,36 @@ export const read = async (
   ownHost: string,
   refresh = ""
 ): Promise<PageTags | undefined> => {
-  const html = await PageEncoding.decode(bytes, contentType)
-  if (html === undefined) return undefined
-  const parsed = await parse(html)
-  const { tags } = parsed
-  const first = (...names: ReadonlyArray<string>) => names.map((name) => tags.get(name)).find(Boolean) ?? ""
-  const short = (...names: ReadonlyArray<string>) => lineOf(first(...names), lengthsMax.name)
+  const readings = await Promise.all((await PageEncoding.readingsOf(bytes, contentType)).map(parse))
+  const parsed = readings[0]!
+  const first = (...names: ReadonlyArray<string>) => firstOf(parsed, names)
+  const shown = (lengthMax: number, ...names: ReadonlyArray<string>) =>
+    agreed(readings.map((reading) => legibleLineOf(firstOf(reading, names), lengthMax)))
+  const short = (...names: ReadonlyArray<string>) => shown(lengthsMax.name, ...names)
   const base = (urlOf(first("<base>"), url.href, lengthsMax.url) ?? url).href
   const resolved = (source: string) => source === "" ? undefined : urlOf(source, base)?.href
   const forPreviews = lineOf(first("og:title", "twitter:title"), lengthsMax.title)
-  const title = forPreviews || lineOf(first("<title>"), lengthsMax.title)
+  const titleNames = forPreviews === "" ? ["<title>"] : ["og:title", "twitter:title"]
+  const givenTitle = lineOf(first(...titleNames), lengthsMax.title)
+  const title = shown(lengthsMax.title, ...titleNames)
   // Without scripts, link shorteners pass visitors on, and real pages send them to a complaint.
-  const withoutScripts = title === "" || /^https?:|^redirect/i.test(title) ? first("<noscript refresh>") : ""
+  const withoutScripts = givenTitle === "" || /^https?:|^redirect/i.test(givenTitle) ? first("<noscript refresh>") : ""
   const target = resolved(targetOf(refresh || first("<refresh>") || withoutScripts))?.split("#")[0]
   const refreshTo = forPreviews === "" && target !== url.href.split("#")[0] ? target : undefined
   const oEmbed = forPreviews === "" ? resolved(first("<oembed>")) : undefined
   if (title === "" && refreshTo === undefined && oEmbed === undefined) return undefined
-  const [picture, ...otherPictures] = picturesOf(parsed, base)
+  const pictures = readings.map((reading) => picturesOf(reading, base))
+  const [picture, ...otherPictures] = pictures[0]!.map((one, at) => ({
+    ...one,
+    description: agreed(pictures.map((list) => list[at]?.description ?? ""))
+  }))
   return {
     refreshTo,
     oEmbed,
     isArticle: short("og:type") === "article",
-    asksForPassword: tags.has("<password>"),
+    asksForPassword: parsed.tags.has("<password>"),
     title,
-    description: lineOf(first("og:description", "twitter:description", "description"), lengthsMax.description),
+    description: shown(lengthsMax.description, "og:description", "twitter:description", "description"),
     siteName: short("og:site_name"),
     authorName: short("author", "og:author"),
     creator: creatorOf(short("fediverse:creator"), ownHost),

@@ -1,10 +1,12 @@
 import { assert, it } from "@effect/vitest"
 import * as Links from "@rookery/domain/links/Links"
 import { legacyNames } from "@rookery/testkit/files/LegacyNames"
+import * as OEmbed from "../../../src/features/links/OEmbed.ts"
 import * as PageTags from "../../../src/features/links/PageTags.ts"
 
 const read = (page: string | Buffer, type = "text/html") =>
   PageTags.read(Buffer.from(page), type, new URL("https://site.example/news/a"), "rookery.example")
+const latin1 = (text: string) => Buffer.from(text, "latin1")
 
 it("prefers Open Graph, and reads plain HTML too", async () => {
   const plain = `<html lang=de-AT><body><svg><title>Icon</title></svg><TITLE>\n A &amp;  b\u202e\u0007 </TITLE>
@@ -54,7 +56,7 @@ it("reads the encoding that the page declares, wherever it does", async () => {
   const page = (before: string, hex: string) =>
     Buffer.concat([Buffer.from(`${before}<title>`), Buffer.from(hex, "hex"), Buffer.from("</title>")])
   const cases: ReadonlyArray<readonly [string, Buffer, string?]> = [
-    ["日本", page("<meta charset=utf-8>", "93fa967b"), 'text/html; charset="Shift_JIS"'],
+    ["日本", page("", "93fa967b"), 'text/html; charset="Shift_JIS"'],
     ["中文", page("<meta charset='gb2312'>", "d6d0cec4"), "text/html; charset=unknown"],
     ["Мир", page('<meta http-equiv=Content-Type content="text/html; charset=windows-1251">', "cce8f0")],
     ["한", page('<?xml version="1.0" encoding="EUC-KR"?>', "c7d1")],
@@ -72,6 +74,7 @@ it("reads the encoding that the page declares, wherever it does", async () => {
     ["€", page("<meta charset=x-user-defined>", "80")],
     ["Мир", page(`<meta charset=none><!--${" ".repeat(70_000)}--><meta charset=" cp1251 ">`, "cce8f0")],
     ["Мир", page("<meta charset=cp1251>", "cce8f0"), 'text/html; note="charset=utf-8"'],
+    ["Lüneburg", latin1('<title>L\xc3\xbcneburg</title><meta name=description content="Gr\xc3"><p>')],
     [
       "»Gruß« für größere Städte",
       Buffer.from("<title>»Gruß« für größere Städte</title>", "latin1"),
@@ -90,6 +93,58 @@ it("gives no preview of a page that is not in its encoding", async () => {
     assert.strictEqual((await read(page, `text/html; charset=${encoding}`))?.title, name)
   }
   assert.isUndefined(await read("<title>A</title>", "text/html; charset=iso-2022-kr"))
+})
+
+it("ignores bad bytes that a card does not show", async () => {
+  for (const rest of ["<footer>\xa9 2004", "<script>'\0'</script>", "<p>\x1b[0m"]) {
+    assert.strictEqual((await read(latin1(`<meta charset=utf-8><title>Hello</title>${rest}`)))?.title, "Hello", rest)
+  }
+  assert.strictEqual((await read(latin1("<title>\xe4</title><meta property=og:title content=Hello>")))?.title, "Hello")
+  for (const rest of ["<body>Weiterleitung l\xe4uft", "<title>Weiterleitung l\xe4uft</title>"]) {
+    const page = latin1(`<meta http-equiv=refresh content="0; url=/new">${rest}`)
+    assert.strictEqual((await read(page))?.refreshTo, "https://site.example/new", rest)
+  }
+})
+
+/** A page that has `text` in each field of a card but the title. */
+const pageWith = (text: string) =>
+  "<meta charset=utf-8><title>Hello</title><meta property=og:image content=/a>" +
+  ["description", "author", "og:site_name", "og:image:alt"].map((name) => `<meta name=${name} content="${text}">`)
+    .join("")
+const onlyTitle = {
+  title: "Hello",
+  description: "",
+  authorName: "",
+  siteName: "",
+  picture: { url: "https://site.example/a", description: "" }
+}
+
+it.each(["Gr\xfc\xdfe", "Gr\xef\xbf\xbde", "Gr&#xfffd;e", "\x1b$BF|K\\\x1b(B"])(
+  "gives no preview with the garbled title %j, and leaves out another field with that text",
+  async (text) => {
+    assert.isUndefined(await read(latin1(`<title>${text}</title>`)))
+    assert.isUndefined(await read(latin1(`<meta property=og:title content="${text}">`)))
+    const complaint = '<noscript><meta http-equiv=refresh content="0; url=/no-scripts"></noscript>'
+    assert.isUndefined(await read(latin1(`<title>${text}</title>${complaint}`)))
+    assert.deepInclude(await read(latin1(pageWith(text))), onlyTitle)
+  }
+)
+
+it("leaves out only the garbled fields of an oEmbed document", async () => {
+  const document = latin1('{"title":"Film","author_name":"Zo\xeb","provider_name":"\\ufffd"}')
+  const tags = await OEmbed.addTo(await read("<title>Hello</title>"), document, new URL("https://site.example"))
+  assert.deepInclude(tags, { title: "Film", authorName: "", siteName: "" })
+})
+
+it("shows only what reads alike in the header's encoding and in the page's", async () => {
+  const type = "text/html; charset=ISO-8859-1"
+  const page = "<meta charset=utf-8><title>Grüße</title>"
+  assert.isUndefined(await read(page, type))
+  assert.isUndefined(await read(latin1(page), type))
+  assert.deepInclude(await read(pageWith("Grüße"), type), onlyTitle)
+  assert.strictEqual((await read(latin1(page.replace("utf-8", "iso-8859-15")), type))?.title, "Grüße")
+  // A byte order mark overrules both.
+  assert.strictEqual((await read(`\ufeff${page}`, type))?.title, "Grüße")
 })
 
 it("reads a page that the size limit has cut within a character", async () => {
