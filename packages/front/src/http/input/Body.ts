@@ -106,15 +106,15 @@ export const discard = (request: IncomingMessage): void => {
 
 /**
  * Parses the fields of a body. Fails with 400 (malformed), 415 (unsupported content type, or not UTF-8) or 422 (too
- * many values, or nested too deeply).
+ * many values, or nested too deeply). In percent escapes and multipart fields, Node's parsers turn bad bytes into U+FFFD.
  */
 export const parse = (bytes: Buffer, contentType: string): Effect.Effect<Fields.Fields, ApiError> => {
   const type = contentType.split(";", 1)[0]!.trim().toLowerCase()
   if (bytes.length === 0) return Effect.succeed(Fields.empty)
-  if (type !== "multipart/form-data" && !isUtf8(bytes)) return Effect.fail(notUtf8)
   if (type === "application/json" || type.endsWith("+json")) return parseJson(bytes)
   if (type === "multipart/form-data") return parseMultipart(bytes, contentType)
   if (type === "application/x-www-form-urlencoded" || type === "") {
+    if (!isUtf8(bytes)) return Effect.fail(notUtf8)
     const form = bytes.toString("utf8")
     return form.split("&", fieldsMax + 1).length > fieldsMax
       ? Effect.fail(unbounded)
@@ -130,6 +130,7 @@ export const unbounded = invalid("Validation failed: The body has too many value
 
 const parseJson = (bytes: Buffer): Effect.Effect<Fields.Fields, ApiError> =>
   Effect.suspend((): Effect.Effect<Fields.Fields, ApiError> => {
+    if (!isUtf8(bytes)) return Effect.fail(notUtf8)
     if (!Json.isBounded(bytes)) return Effect.fail(unbounded)
     const value = Json.parseLossless(bytes.toString("utf8"))
     if (value === null) return Effect.succeed(Fields.empty)
