@@ -44,7 +44,7 @@ it.live("a file in a legacy encoding changes nothing, until --encoding names it"
       // The only bytes beyond ASCII come after many batches.
       const many = Array.from({ length: 20_000 }, (_, n) => `b${n},b${n},Bob\n`).join("")
       const late = yield* run(importing, save(`id,username,display_name\n${many}c,c,${name}\n`))
-      assert.match(late.output, /after line 1\d{4}, it is not UTF-8 text/)
+      assert.match(late.output, /line 20002: it is not UTF-8 text/)
       const unknown = yield* run(importing, save(name), "--encoding", "japanese")
       assert.match(unknown.output, /--encoding.*japanese.*the name of an encoding/s)
       assert.deepStrictEqual(yield* accounts, people)

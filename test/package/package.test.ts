@@ -4,6 +4,7 @@ import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { findBinary } from "@rookery/cluster/servers/Binaries"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
 import * as RedisServer from "@rookery/cluster/servers/RedisServer"
+import { legacyNames } from "@rookery/testkit/files/LegacyNames"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Schedule } from "effect"
 import { isAscii } from "node:buffer"
@@ -99,6 +100,20 @@ describe("the tarball", () => {
       })),
     USE_MS
   )
+
+  it.live("imports files in Shift_JIS and EUC-KR", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const env = { DATABASE_URL: yield* emptyDatabase }
+      yield* run(["migrate"], env)
+      yield* run(["apps", "add", "Recipes"], env)
+      const path = join(home, "people.csv")
+      for (const [id, encoding] of ["shift_jis", "euc-kr"].entries()) {
+        const { name, save } = legacyNames.find((one) => one.encoding === encoding)
+        writeFileSync(path, save(`id,username,display_name\n${id},a${id},${name}\n`))
+        yield* run(["import", path, "--app", "Recipes", "--encoding", encoding], env)
+        assert.include(yield* run(["export", "--app", "Recipes"], env), `"${name}"`)
+      }
+    })), USE_MS)
 
   it.live("runs a cluster, and names its own command in errors", () =>
     Effect.scoped(Effect.gen(function*() {

@@ -170,6 +170,8 @@ describe("a file to import", () => {
     ["custom_filters.json", '{"custom_filters":[]}', { reason: "nothing" }],
     ["blocked_domains.csv", "spam.example\nmore.spam.example\n", { reason: "domains" }],
     ["a.zip", "PK\x03\x04\x14\0", { reason: "encoding" }],
+    ["a.csv", Buffer.from("\xef\xbb\xbfZo\xeb,bob@here.example\n", "latin1"), { reason: "damaged" }],
+    ["a.csv", "\ufeffbob@here.example\0\n", { reason: "damaged" }],
     ["a.csv", 'bob@here.example\n"cyd@here.example\ndan@here.example', { reason: "quote", line: 2 }],
     ["a.csv", "Account address,Show boosts\n", { reason: "nothing" }],
     ["posts.json", '[{"id":"1"}]', { reason: "json" }],

@@ -11,6 +11,7 @@ import { pipeline } from "node:stream"
 import { buffer } from "node:stream/consumers"
 import { createGunzip } from "node:zlib"
 import { AdminError } from "../AdminError.ts"
+import * as BadText from "./BadText.ts"
 
 export interface TableFile {
   readonly path: string
@@ -44,9 +45,6 @@ async function* chunksOf(path: string): AsyncGenerator<Buffer> {
 
 const versionOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
 
-const REMEDY = "Name its encoding, as in --encoding windows-1252 or --encoding shift_jis. " +
-  'If it is a spreadsheet, choose "Save as" and "CSV UTF-8". If it is a ZIP archive, unpack it'
-
 /** Reads the whole file once, to find its hash, and to refuse it before an import begins if it cannot be decoded. */
 export const open = async (path: string, encoding?: string): Promise<TableFile> => {
   const found = await stat(path)
@@ -57,16 +55,18 @@ export const open = async (path: string, encoding?: string): Promise<TableFile> 
   const hash = createHash("sha256")
   const decode = Encoding.makeDecoder(encoding)
   let lines = 1
+  let goodBytes = 0
   try {
     for await (const chunk of chunksOf(path)) {
       hash.update(chunk)
       const text = decode(chunk, false)
+      goodBytes += chunk.length
       for (let at = text.indexOf("\n"); at !== -1; at = text.indexOf("\n", at + 1)) lines++
     }
     decode(new Uint8Array(), true)
   } catch (cause) {
     if (!(cause instanceof Encoding.NotText)) throw cause
-    throw new Error(`${lines > 1 ? `after line ${lines - 1}, ` : ""}${cause.message}. ${REMEDY}`, { cause })
+    throw new Error(await BadText.explain(cause, chunksOf(path), encoding, goodBytes), { cause })
   }
   return { path, hash: hash.digest("hex"), encoding, version: versionOf(found), lines }
 }

@@ -61,7 +61,7 @@ export const suggestedBy = (fileName: string, actions: ReadonlyArray<Action>): A
 
 /** Why nothing of a file can be imported. */
 export class Unusable extends Error {
-  readonly reason: "encoding" | "notText" | "tooLarge" | "quote" | "json" | "domains" | "nothing"
+  readonly reason: "encoding" | "damaged" | "notText" | "tooLarge" | "quote" | "json" | "domains" | "nothing"
   readonly line: number
   constructor(reason: Unusable["reason"], line: number = 1) {
     super(reason)

@@ -51,7 +51,7 @@ export const readFile = async (file: File, hosts: ReadonlyArray<string>, encodin
     }
     return { plan, excerpt: excerptOf(text) }
   } catch (error) {
-    if (error instanceof NotText) throw new Unusable("encoding")
+    if (error instanceof NotText) throw new Unusable(error.isMarked ? "damaged" : "encoding")
     if (error instanceof TableError) throw new Unusable(error.problem === "quote" ? "quote" : "notText", error.line)
     throw error
   }

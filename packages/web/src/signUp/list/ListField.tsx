@@ -32,7 +32,7 @@ export const ListField = ({ children, onFile, onProblem, onType, text }: Props):
       if (isWhole) onFile(decoded)
       else onProblem(texts.tooLong)
     } catch (error) {
-      onProblem(error instanceof NotText ? transfer.unusable.encoding : notDone)
+      onProblem(error instanceof NotText ? transfer.unusable[error.isMarked ? "damaged" : "encoding"] : notDone)
     }
   }
   return (

@@ -60,6 +60,7 @@ export const transfer = {
   },
   unusable: {
     encoding: "无法用所选编码读取此文件。请选择保存时使用的编码。电子表格请另存为 CSV（UTF-8），ZIP 压缩包请先解压。",
+    damaged: "此文件标记为 Unicode，但含有无效字符。请在文本编辑器中修正，并另存为 UTF-8。",
     notText: "这不是可读取的文本文件。请另存为 CSV（UTF-8）。",
     tooLarge: "文件超过 10 MB。请拆分成较小的文件。",
     json: "此文件已损坏：不是完整有效的 JSON。请重新下载。",
