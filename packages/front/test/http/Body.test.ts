@@ -9,8 +9,11 @@ it.effect.each([
   ['{"status":"Zo\xeb"}', "application/json", "Send the body in UTF-8"],
   ["status=Zo\xeb", FORM, "Send the body in UTF-8"],
   ["\x89PNG\r\n", "image/png", "Send JSON, a url-encoded form or multipart/form-data"]
-])("refuses %j as %s with the cause", ([body, type, error]) =>
-  Effect.map(Effect.flip(parse(body, type)), (refusal) => assert.deepInclude(refusal, { status: 415, error })))
+])(
+  "refuses %j as %s with the cause",
+  ([body, type, error]) =>
+    Effect.map(Effect.flip(parse(body, type)), (refusal) => assert.deepInclude(refusal, { status: 415, error }))
+)
 
 it.effect.each([
   ["status=100%+Zo%C3%AB", FORM, "100% Zoë"],
@@ -20,5 +23,7 @@ it.effect.each([
     "multipart/form-data; boundary=x",
     "Zo\uFFFD"
   ]
-])("reads %j as the standards for forms say", ([body, type, status]) =>
-  Effect.map(parse(body, type), (fields) => assert.strictEqual(fields.status, status)))
+])(
+  "reads %j as the standards for forms say",
+  ([body, type, status]) => Effect.map(parse(body, type), (fields) => assert.strictEqual(fields.status, status))
+)

@@ -78,7 +78,8 @@ export const transfer = {
   unusable: {
     encoding:
       "Diese Datei ist kein Text in der gewählten Kodierung. Wähle die Kodierung, in der sie gespeichert wurde. Speichere eine Arbeitsmappe als CSV (UTF-8), und entpacke ein ZIP-Archiv.",
-    damaged: "Diese Datei ist als Unicode gekennzeichnet, enthält aber ungültige Zeichen. Korrigiere sie in einem Texteditor, und speichere die Datei als UTF-8.",
+    damaged:
+      "Diese Datei ist als Unicode gekennzeichnet, enthält aber ungültige Zeichen. Korrigiere sie in einem Texteditor, und speichere die Datei als UTF-8.",
     notText: "Das ist keine lesbare Textdatei. Speichere sie als CSV (UTF-8).",
     tooLarge: "Diese Datei ist größer als 10 MB. Teile sie in kleinere auf.",
     json: "Diese Datei ist beschädigt: Sie ist kein vollständiges, gültiges JSON. Lade sie noch einmal herunter.",

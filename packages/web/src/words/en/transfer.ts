@@ -68,7 +68,8 @@ export const transfer = {
   unusable: {
     encoding:
       "This file isn’t text in the chosen encoding. Choose the encoding that it was saved in. If it’s a spreadsheet, save it as CSV (UTF-8). If it’s a ZIP archive, unpack it.",
-    damaged: "This file is marked as Unicode, but contains invalid characters. Correct them in a text editor, and save it as UTF-8.",
+    damaged:
+      "This file is marked as Unicode, but contains invalid characters. Correct them in a text editor, and save it as UTF-8.",
     notText: "This isn’t a text file that can be read. Save it as CSV (UTF-8).",
     tooLarge: "This file is larger than 10 MB. Split it into smaller files.",
     json: "This file is damaged: it isn’t complete, valid JSON. Download it again.",

@@ -70,7 +70,8 @@ export const transfer = {
   unusable: {
     encoding:
       "Este archivo no es texto en la codificación elegida. Elige la codificación con la que se guardó. Si es una hoja de cálculo, guárdala como CSV (UTF-8). Si es un archivo ZIP, descomprímelo.",
-    damaged: "Este archivo está marcado como Unicode, pero contiene caracteres no válidos. Corrígelos en un editor de texto y guárdalo como UTF-8.",
+    damaged:
+      "Este archivo está marcado como Unicode, pero contiene caracteres no válidos. Corrígelos en un editor de texto y guárdalo como UTF-8.",
     notText: "No es un archivo de texto legible. Guárdalo como CSV (UTF-8).",
     tooLarge: "Este archivo ocupa más de 10 MB. Divídelo en archivos más pequeños.",
     json: "Este archivo está dañado: no es un JSON completo y válido. Descárgalo de nuevo.",
