@@ -23,7 +23,7 @@ type FullPath<Path extends string> = Path extends `/${string}` ? Path : `/api/x/
 export type AdminResult<M extends Method, Path extends string> = Result<M, FullPath<Path>>
 
 export type AdminItem<Path extends string> = AdminResult<"GET", Path> extends
-  Array<infer Item extends { readonly id: string }> ? Item : never
+  Array<infer Item extends { readonly id: string }> ? Item : { readonly id: string }
 
 /** A path that is only known as a `string` may have any method. */
 type AdminMethod<Path extends string> = string extends Path ? Method : MethodOf<FullPath<Path>>

@@ -3,7 +3,7 @@ import { kinds } from "@rookery/domain/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import { readParents } from "../timelines/Parents.ts"
-import type { Api } from "./Api.ts"
+import type { Api, Entity } from "./Api.ts"
 import { isNewer } from "./Ids.ts"
 import { type Cursor, dataOf, nextOf, type Page, partialOf } from "./Pages.ts"
 import { postQuery } from "./Queries.ts"
@@ -113,8 +113,7 @@ export const unreadQuery = (api: Api) =>
     queryFn: ({ client }) => countUnread(api, client)
   })
 
-const lastReadIn = (markers: { readonly notifications?: { readonly lastReadId: string } }): string =>
-  markers.notifications?.lastReadId ?? "0"
+const lastReadIn = (markers: Entity<"Markers">): string => markers.notifications?.lastReadId ?? "0"
 
 /** The id of the newest notification that the person has read, on any device. */
 export const readMarkerQuery = (api: Api) =>

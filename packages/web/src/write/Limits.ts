@@ -47,10 +47,9 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
     pictureTypes: media.supportedMimeTypes,
     clipBytes: media.videoSizeLimit,
     convertsClips: media.supportedMimeTypes.includes("video/webm"),
-    fileKinds: media.fileKinds ?? [],
-    fileBytes: media.fileSizeLimit ?? 0,
-    descriptionCharacters: media.descriptionLimit ??
-      usual.descriptionCharacters,
+    fileKinds: media.fileKinds,
+    fileBytes: media.fileSizeLimit,
+    descriptionCharacters: media.descriptionLimit,
     options: polls.maxOptions,
     optionCharacters: polls.maxCharactersPerOption
   }

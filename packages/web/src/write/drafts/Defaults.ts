@@ -24,13 +24,11 @@ interface Defaults {
 export const useDefaults = (parent: Post | undefined): Defaults => {
   const { code } = useLocale()
   const preferences = useQuery(defaultsQuery(useApi())).data?.source
-  const statuses: { readonly supportedMimeTypes?: ReadonlyArray<string> } & object | undefined = useQuery(
-    instanceQuery(useApi())
-  ).data?.configuration.statuses
+  const statuses = useQuery(instanceQuery(useApi())).data?.configuration.statuses
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.privacy ?? "private"
   return {
-    format: statuses?.supportedMimeTypes?.includes(contentTypes.markdown) === true ? "markdown" : undefined,
+    format: statuses?.supportedMimeTypes.includes(contentTypes.markdown) === true ? "markdown" : undefined,
     visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
     language: preferences?.language ?? languagesIn([navigator.language])[0] ?? code,
     isSensitive: preferences?.sensitive ?? true
