@@ -3,7 +3,7 @@ import type { Json } from "../datacenters/everyRoute/Answers.ts"
 
 const otherRoutes = [
   // The staff's and the clients' own texts.
-  ...["/admin/", "/setup", "/api/v1/apps", "/oauth/"],
+  ...["/admin/", "/x/app/reports/", "/setup", "/api/v1/apps", "/oauth/"],
   // They only look something up.
   ...["/forgot-password", "/unsubscribe"],
   // The forms of `POST /api/v1/accounts`, of a change of address and of an appeal, and a repeated confirmation.
@@ -15,7 +15,7 @@ const otherRoutes = [
 /** Ids, codes and secrets. */
 const otherFields = new Set([
   ...["id", "account_id", "account_ids", "status_id", "status_ids", "group_id", "group_ids", "rule_ids", "media_ids"],
-  ...["in_reply_to_id", "quoted_status_id", "last_read_id", "allowed_mentions"],
+  ...["in_reply_to_id", "quoted_status_id", "last_read_id", "allowed_mentions", "datacenter"],
   ...["language", "languages", "locale", "content_type", "focus", "avatar_crop", "header_crop", "emoji"],
   ...["password", "new_password", "key", "invite_code", "p256dh", "auth"]
 ])

@@ -100,5 +100,11 @@ export const ofApp = async (server: Actor, user: Actor): Promise<string> => {
   await server("PUT x/app/statuses", { statuses: [{ ...named, ...edit }] })
   await server("PATCH x/app/statuses/custom", { statuses: [{ ...named, custom: { more: "zqpost" } }] })
   await server("POST x/app/statuses/delete", { statuses: [named] })
+  const later = await post(user, word, { scheduled_at: new Date(Date.now() + 100 * 86_400_000).toISOString() })
+  const draft = { ...textsOf(word), status: `${word} 2`, poll: pollOf(word), feeds: [`${word}:1`] }
+  await user(`PUT v1/scheduled_statuses/${later.id}`, draft)
+  // Names, and the reasons in the staff's log, are kept.
+  await server(`POST ${path}/${word}/rename`, { username: "zqname_chef" })
+  await server(`POST ${path}/${word}/suspension`, { text: "No ads, zqname", reason: "zqname" })
   return made.account.id
 }

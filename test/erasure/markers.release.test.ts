@@ -119,7 +119,8 @@ const play = async (site: Effect.Success<typeof start>) => {
   const group = await Writing.account(cast, leaver)
   const app = await olga("POST x/admin/apps", { name: "Recipes" })
   const [server, user] = [actor("the app's server"), actor("the app's user")]
-  server.self.token = (await olga(`POST x/admin/apps/${app.id}/keys`, { kind: "server" })).secret
+  const key = await olga(`POST x/admin/apps/${app.id}/keys`, { kind: "server", scopes: "read write moderate" })
+  server.self.token = key.secret
   user.self.token = `${server.self.token}:zqself`
   const cook = await Writing.ofApp(server, user)
   const reported = await Cast.post(ann, "zqreport")
