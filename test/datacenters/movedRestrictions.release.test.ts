@@ -75,16 +75,42 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
   )
 
   it.effect(
+    "keeps a suspension and a removal that come during the move",
+    Effect.fnUntraced(function*() {
+      const { east, signUp, west } = yield* Site
+      const { id } = yield* signUp(east, "sam")
+      const meanwhile = Effect.fnUntraced(function*(step) {
+        if (step.startsWith("creating")) {
+          yield* query(east, `INSERT INTO sanctions (account, kind) VALUES (${id}, 'suspend')`)
+        }
+        if (step !== "moving follows") return
+        yield* query(east, `INSERT INTO group_removals (group_id, account) VALUES (7, ${id})`)
+        // Whatever the move has copied so far arrives before the successor opens.
+        const copied = yield* query(east, "SELECT FROM sanctions WHERE kind = 'suspend'")
+        yield* hasRows(west, "sanctions WHERE kind = 'suspend'", copied.length)
+      }, Effect.orDie)
+      yield* move(east, "sam", west, undefined, undefined, meanwhile)
+      const successor = yield* named(west, "sam")
+      yield* hasRows(west, `group_removals WHERE account = ${successor.id}`, 1)
+      yield* hasRows(west, `restrictions WHERE account = ${successor.id} AND suspended_at IS NOT NULL`, 1)
+    })
+  )
+
+  it.effect(
     "stays a newcomer, and does not become one",
     Effect.fnUntraced(function*() {
       const { east, signUp, west } = yield* Site
       const [, vouched] = [yield* signUp(east, "nina"), yield* signUp(east, "vera")]
       yield* query(east, `UPDATE sign_ups SET vouched = true WHERE account = ${vouched.id}`)
+      yield* query(east, "UPDATE sign_ups SET locale = 'ja' WHERE username = 'nina'")
       yield* query(east, "INSERT INTO server_options VALUES ('spam_protection', 'true')")
       for (const name of ["vera", "nina"]) yield* move(east, name, west)
-      const newcomers = query(west, "SELECT username FROM accounts WHERE NOT remote AND is_newcomer(id)")
+      const newcomers = query(
+        west,
+        "SELECT a.username, locale FROM accounts a JOIN sign_ups ON account = id WHERE NOT remote AND is_newcomer(id)"
+      )
       const found = yield* People.until("nina is a newcomer", newcomers, (rows) => rows.length > 0)
-      assert.deepStrictEqual(found, [{ username: "nina" }])
+      assert.deepStrictEqual(found, [{ username: "nina", locale: "ja" }])
     })
   )
 })

@@ -48,5 +48,7 @@ export const accountOrPostOf = Effect.fnUntraced(function*(reference: string) {
   if (accounts.length === 0 && References.parsePost(reference) !== undefined) return yield* postOf(reference)
   const account = yield* only(reference, accounts, `no app has the user ${reference}`)
   return account ??
-    (yield* new AdminError({ message: `${reference} was deleted before version 0.12: give its id or @name instead` }))
+    (yield* new AdminError({
+      message: `${reference} was deleted before every datacenter ran version 0.12: give its id or @name instead`
+    }))
 })

@@ -32,8 +32,11 @@ const read = (socket: Socket, count: number): Promise<Buffer> =>
     attempt()
   })
 
-const receives = async (socket: Socket, expected: Buffer): Promise<boolean> =>
-  (await read(socket, expected.length)).equals(expected)
+/** Stops at the first wrong byte, since a peer's message may be shorter than `expected`. */
+const receives = async (socket: Socket, expected: Buffer): Promise<boolean> => {
+  for (const byte of expected) if ((await read(socket, 1))[0] !== byte) return false
+  return true
+}
 
 /** Both sides return whether the peer has proved the secret. */
 export const make = (secret: Redacted.Redacted, serialization: RpcSerialization.RpcSerialization["Service"]) => {

@@ -10,7 +10,8 @@ export const move = (
   username: string,
   to: Datacenter,
   formerName = `${username}_${from.name}`,
-  links?: Links["Service"]
+  links?: Links["Service"],
+  report = () => Effect.void
 ) =>
   from.run(Effect.flatMap(SqlClient.SqlClient, (sql) => {
     const { client, replication } = from.running()!
@@ -21,7 +22,7 @@ export const move = (
       shardOf: client.directory.shardOf,
       announce: () => Effect.void
     }
-    return Moves.run(context, { username, to: to.number, formerName, report: () => Effect.void })
+    return Moves.run(context, { username, to: to.number, formerName, report })
   }))
 
 /** Loses answers after the other datacenter has done the work. */

@@ -9,6 +9,7 @@ import { kinds } from "../messages/ReplicatedChange.ts"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import { assignFreeNames } from "../postgres/ApplyAccounts.ts"
 import { assignUsernames } from "../postgres/AssignUsernames.ts"
+import * as References from "./References.ts"
 import * as Step from "./Step.ts"
 
 const setSuspended = (sql: SqlClient.SqlClient, { successor }: Step.Move, isSuspended: boolean) => sql`
@@ -95,17 +96,23 @@ export const open = Step.make(
 
 /**
  * Applies the sanctions in force, and the limits of a newcomer, to the successor. Call it before the successor opens, and
- * again for sanctions that were imposed meanwhile. Both tables are replicated.
+ * again for sanctions that were imposed meanwhile. Both tables are replicated. Opening an account lifts its suspensions,
+ * so these wait for the second call.
  */
-export const copyRestrictions = (sql: SqlClient.SqlClient, { former, successor }: Step.Move) => sql`
+export const copyRestrictions = (
+  sql: SqlClient.SqlClient,
+  { former, successor }: Step.Move,
+  successorIs: "closed" | "open"
+) => sql`
   WITH sanctioned AS (
     INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, created_at, ends_at)
     SELECT ${successor}, kind, actor, text, report, posts, rules, created_at, ends_at FROM sanctions s
-    WHERE account = ${former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true) AND NOT EXISTS (
+    WHERE account = ${former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true)
+      AND (kind <> 'suspend' OR ${successorIs === "open"}) AND NOT EXISTS (
       SELECT FROM sanctions c WHERE (c.account, c.kind, c.created_at) = (${successor}::bigint, s.kind, s.created_at))
   )
-  INSERT INTO sign_ups (account, approved, confirmed, username, invited_by, group_only, created_at)
-  SELECT ${successor}, approved, confirmed, username, invited_by, group_only, created_at FROM sign_ups
+  INSERT INTO sign_ups (account, approved, confirmed, username, locale, invited_by, group_only, created_at)
+  SELECT ${successor}, approved, confirmed, username, locale, invited_by, group_only, created_at FROM sign_ups
   WHERE account = ${former} AND spam_protection() AND is_newcomer(account) ON CONFLICT DO NOTHING`
 
 /**
@@ -120,7 +127,8 @@ export const closeFormer = (context: Step.MoveContext, move: Step.Move, username
       yield* sql`UPDATE invitations SET account = ${move.successor} WHERE account = ${move.former}`
       yield* sql`UPDATE login_methods SET handle = NULL WHERE account = ${move.former}`
       yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false, proven_email = NULL WHERE id = ${move.former}`
-      yield* copyRestrictions(sql, move)
+      yield* copyRestrictions(sql, move, "open")
+      yield* References.copyGroupRemovals(sql, move)
       invalidations.push(Step.accountsChanged(move))
     })
   )

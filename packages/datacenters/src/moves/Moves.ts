@@ -112,7 +112,7 @@ const passUsernames = Effect.fnUntraced(function*(context: MoveContext, move: Mo
 
 /** Gives the successor everything that it needs before the person may use it. */
 const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { report, to }: Options) {
-  yield* Accounts.copyRestrictions(context.sql, move)
+  yield* Accounts.copyRestrictions(context.sql, move, "closed")
   yield* report("copying the profile, settings, blocks, lists and bookmarks")
   yield* OwnData.copy(context, move, to)
   for (const [datacenter, name] of context.datacenters.names.entries()) {

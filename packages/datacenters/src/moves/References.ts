@@ -71,7 +71,7 @@ const tables: ReadonlyMap<string, Table> = new Map([
 ])
 
 /** Join links from before a removal do not admit the person. Each datacenter copies the removals that it knows of. */
-const copyGroupRemovals = ({ sql }: Step.StepContext, { former, successor }: Step.Move) => sql`
+export const copyGroupRemovals = (sql: Step.StepContext["sql"], { former, successor }: Step.Move) => sql`
   INSERT INTO group_removals AS r (group_id, account, removed_at)
   SELECT group_id, ${successor}, removed_at FROM group_removals WHERE account = ${former}
   ON CONFLICT (account, group_id) DO UPDATE SET removed_at = excluded.removed_at WHERE r.removed_at < excluded.removed_at`
@@ -84,7 +84,7 @@ export const step = Step.make(
     const table = tables.get(request.table)
     if (table === undefined) return yield* Effect.fail(`its version cannot move ${request.table}`)
     // Bans are blocks, and removals go with them. Release 0.11 would refuse a request that names their table.
-    if (request.table === "blocks" && request.after === null) yield* copyGroupRemovals(context, request)
+    if (request.table === "blocks" && request.after === null) yield* copyGroupRemovals(sql, request)
     const [owner, target] = table.columns
     const rows = yield* sql<{ account: AccountId }>`
     SELECT account FROM readers WHERE account > ${request.after ?? 0n}

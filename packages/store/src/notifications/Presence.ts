@@ -8,7 +8,10 @@ export const make = (sql: SqlClient.SqlClient) => operations("NotificationPolicy
   setPresenceShown: (account: AccountId, shown: boolean) =>
     Effect.asVoid(
       shown
-        ? sql`INSERT INTO presence_shown (account) VALUES (${account}) ON CONFLICT DO NOTHING`
+        // Fronts of 0.11 hide whoever has a row in `presence_hidden`.
+        ? sql`
+          WITH cleared AS (DELETE FROM presence_hidden WHERE account = ${account})
+          INSERT INTO presence_shown (account) VALUES (${account}) ON CONFLICT DO NOTHING`
         : sql`DELETE FROM presence_shown WHERE account = ${account}`
     ),
   presenceShown: (account: AccountId) =>
