@@ -296,29 +296,27 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
   },
   "a former username, and presence": {
     since: "0.11",
-    store: async ({ ivy, owner, send, signUp }) => {
-      const max = await signUp("max")
-      const { id } = await send(max, "GET v1/accounts/verify_credentials")
-      await send(owner, `POST x/admin/accounts/${id}/rename`, { username: "maxi" })
-      await send(max, "PUT x/presence", { visible: true })
+    store: async ({ ivy, joe, owner, send }) => {
+      const { id } = await send(joe, "GET v1/accounts/verify_credentials")
+      await send(owner, `POST x/admin/accounts/${id}/rename`, { username: "joseph" })
+      await send(joe, "PUT x/presence", { visible: true })
       await send(ivy, "PUT x/presence", { visible: false })
-      return [...get(max, "v1/accounts/lookup?acct=max", "x/presence"), ...get(ivy, "x/presence")]
+      return [...get(joe, "v1/accounts/lookup?acct=joe", "x/presence"), ...get(ivy, "x/presence")]
     }
   },
   "an app's suspension, and a post that the staff has deleted": {
     since: "0.11",
-    store: async ({ owner, send, signUp }) => {
+    store: async ({ joe, owner, send }) => {
       const app = await send(owner, "POST x/admin/apps", { name: "Forum" })
       const key = { kind: "server", scopes: "read write moderate" }
       const { secret } = await send(owner, `POST x/admin/apps/${app.id}/keys`, key)
       await send(secret, "POST x/app/accounts", { external_id: "9", username: "troll" })
       await send(secret, "POST x/app/accounts/9/suspension", { text: "Spam" })
-      const ned = await signUp("ned")
-      const { id } = await send(ned, "POST v1/statuses", { status: "Buy now" })
+      const { id } = await send(joe, "POST v1/statuses", { status: "Buy now" })
       await send(owner, `DELETE x/admin/posts/${id}`)
       const told = "v1/notifications?types[]=moderation_warning"
-      await vi.waitUntil(async () => (await send(ned, `GET ${told}`)).length > 0, { timeout: 60_000 })
-      return [...get(secret, "x/app/accounts/9/suspension"), ...get(ned, "x/sanctions", told)]
+      await vi.waitUntil(async () => (await send(joe, `GET ${told}`)).length > 0, { timeout: 60_000 })
+      return [...get(secret, "x/app/accounts/9/suspension"), ...get(joe, "x/sanctions", told)]
     }
   }
 }

@@ -164,7 +164,10 @@ describe.each(releases)("what $version stored", (release) => {
             { username: "grace", role: { name: "Admin" } },
             ...isAtLeast(release.version, "0.3") ? [{ username: "olga", role: { name: "Owner" } }] : []
           ],
-          suspended: [{ ...mallory, suspended: true }],
+          suspended: [
+            ...isAtLeast(release.version, "0.11") ? [{ username: "troll", suspended: true }] : [],
+            { ...mallory, suspended: true }
+          ],
           open: [{
             id: moderated.open,
             action_taken: false,
