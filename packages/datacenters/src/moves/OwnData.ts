@@ -69,7 +69,19 @@ const lists = (): Table => ({
     SELECT l.id, t.id, t.no, $1, l.exclusive FROM given l, jsonb_to_recordset(l.members) AS m (target bigint) JOIN accounts t ON t.id = m.target`
 })
 
-const special: Readonly<Record<string, typeof plain>> = { accounts: profile, bookmarks, lists }
+/** In a datacenter of 0.11, a row in `presence_hidden` overrides this one, and is sent first. */
+const presence = (table: Catalog.Entry): Table => ({
+  ...plain(table),
+  write: `INSERT INTO presence_shown SELECT $1 FROM ${rowsOf(table.name)}
+    WHERE NOT EXISTS (SELECT FROM presence_hidden WHERE account = $1) ON CONFLICT DO NOTHING`
+})
+
+const special: Readonly<Record<string, typeof plain>> = {
+  accounts: profile,
+  bookmarks,
+  lists,
+  presence_shown: presence
+}
 
 /** What moves, by the name of its table. */
 export const tables: ReadonlyMap<string, Table> = new Map(
