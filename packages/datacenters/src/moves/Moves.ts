@@ -142,7 +142,8 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
   if (begun !== undefined && owner !== to) {
     return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
   }
-  if (account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)
+  // A move that has begun must end, since its last steps carry the suspension over.
+  if (begun === undefined && account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)
 
   const email = (yield* (yield* AccountStore).credentials(account.username))?.email ?? null
   const move = { former: account.id, successor: begun?.successor ?? (yield* prepare(context, account, email, to)) }

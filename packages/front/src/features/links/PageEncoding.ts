@@ -7,7 +7,7 @@ const maxPrescanBytes = 128 * 1024
 
 /**
  * Returns the text that browsers show. A second text follows if the page itself declares another encoding than its
- * header. Bad bytes become U+FFFD.
+ * header, unless that says UTF-8, in which other text is invalid. Bad bytes become U+FFFD.
  */
 export const readingsOf = async (bytes: Buffer, contentType: string): Promise<ReadonlyArray<string>> => {
   const { default: sniff } = await import("html-encoding-sniffer")
@@ -15,6 +15,8 @@ export const readingsOf = async (bytes: Buffer, contentType: string): Promise<Re
   const type = Result.getOrUndefined(Result.try(() => new MIMEType(contentType)))
   const transportLayerEncodingLabel = type?.params.get("charset") ?? undefined
   const encoding = sniff(bytes, { transportLayerEncodingLabel, defaultEncoding: "UTF-8", maxPrescanBytes })
-  const own = transportLayerEncodingLabel ? sniff(bytes, { defaultEncoding: encoding, maxPrescanBytes }) : encoding
+  const own = transportLayerEncodingLabel && encoding !== "UTF-8"
+    ? sniff(bytes, { defaultEncoding: encoding, maxPrescanBytes })
+    : encoding
   return Array.from(new Set([encoding, own]), (name) => decodeLossy(bytes, name))
 }

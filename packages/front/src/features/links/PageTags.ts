@@ -88,8 +88,8 @@ export const legibleLineOf = (text: string, lengthMax: number): string => {
   return line.includes("\uFFFD") ? "" : line
 }
 
-/** Takes a text as each reading of the page has it. Empty if they differ. */
-const agreed = ([text = "", other = text]: ReadonlyArray<string>): string => text === other ? text : ""
+/** Takes a text as each reading of the page has it. Empty if both are legible, and differ. */
+const agreed = ([text = "", other = ""]: ReadonlyArray<string>): string => other === "" || other === text ? text : ""
 
 const firstOf = ({ tags }: Parsed, names: ReadonlyArray<string>): string =>
   names.map((name) => tags.get(name)).find(Boolean) ?? ""

@@ -56,7 +56,7 @@ it("reads the encoding that the page declares, wherever it does", async () => {
   const page = (before: string, hex: string) =>
     Buffer.concat([Buffer.from(`${before}<title>`), Buffer.from(hex, "hex"), Buffer.from("</title>")])
   const cases: ReadonlyArray<readonly [string, Buffer, string?]> = [
-    ["日本", page("", "93fa967b"), 'text/html; charset="Shift_JIS"'],
+    ["日本", page("<meta charset=utf-8>", "93fa967b"), 'text/html; charset="Shift_JIS"'],
     ["中文", page("<meta charset='gb2312'>", "d6d0cec4"), "text/html; charset=unknown"],
     ["Мир", page('<meta http-equiv=Content-Type content="text/html; charset=windows-1251">', "cce8f0")],
     ["한", page('<?xml version="1.0" encoding="EUC-KR"?>', "c7d1")],
@@ -140,7 +140,8 @@ it("shows only what reads alike in the header's encoding and in the page's", asy
   const type = "text/html; charset=ISO-8859-1"
   const page = "<meta charset=utf-8><title>Grüße</title>"
   assert.isUndefined(await read(page, type))
-  assert.isUndefined(await read(latin1(page), type))
+  assert.strictEqual((await read(latin1(page), type))?.title, "Grüße")
+  assert.strictEqual((await read(page.replace("utf-8", "iso-8859-1"), "text/html; charset=utf-8"))?.title, "Grüße")
   assert.deepInclude(await read(pageWith("Grüße"), type), onlyTitle)
   assert.strictEqual((await read(latin1(page.replace("utf-8", "iso-8859-15")), type))?.title, "Grüße")
   // A byte order mark overrules both.
