@@ -87,7 +87,7 @@ for (const isRemote of [false, true]) {
 
         const restore = `npx rookery site restore ${bucket.address} --identity key.txt`
         yield* a.stop
-        if (isRemote) assert.include(yield* run(`${restore} --replace`, 1, bucket.access), "cell b: it runs at")
+        if (isRemote) assert.include(yield* run(`${restore} --replace --exact`, 1, bucket.access), "cell b: it runs at")
         yield* Effect.andThen(b.stop, stopNats)
         for (const lost of [".data", home]) rmSync(join(folder, lost), { recursive: true, force: true })
 

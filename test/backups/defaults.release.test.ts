@@ -24,7 +24,7 @@ it.live(
       one.kill("SIGTERM")
       yield* one.ended
 
-      const restore = ["restore", "--replace", join(DATA_DIR, "nightly-backups")]
+      const restore = ["restore", "--replace", "--exact", join(DATA_DIR, "nightly-backups")]
       writeFileSync(join(DATA_DIR, "before-restore"), "no folder")
       yield* rookery(restore, 1, /database is unchanged.*--allow-no-safety-copy/)
       yield* rookery([...restore, "--allow-no-safety-copy"], 0, /rows are not saved[^]*restored/)
@@ -46,7 +46,7 @@ it.live("backups by hand are encrypted, and a second key needs a flag", () =>
     yield* rookery(["restore", "--check", "--identity", key, file], 0, /is complete/)
     yield* rookery(["site", "backup", site], 0, /wrote and checked/, env)
     assert.isTrue(isEncrypted(join(site, readdirSync(site).find((name) => name.endsWith(".backup")))))
-    const restoreSite = ["site", "restore", "--replace", "--identity", key, site]
+    const restoreSite = ["site", "restore", "--replace", "--exact", "--identity", key, site]
     writeFileSync(join(DATA_DIR, "before-restore"), "no folder")
     yield* rookery(restoreSite, 1, /is complete[^]*database is unchanged/)
     yield* rookery([...restoreSite, "--allow-no-safety-copy"], 0, /rows are not saved[^]*restored/)

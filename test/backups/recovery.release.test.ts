@@ -76,45 +76,47 @@ it.live(
 )
 
 it.live(
-  "--replace says what is lost, can be undone, and keeps deletions unless it is --exact",
+  "going back needs --replace --exact, says what is lost, and prints commands that work",
   () =>
     Effect.gen(function*() {
       const folder = yield* Program.folder
       const [DATA_DIR, file] = [join(folder, "data"), join(folder, "file")]
-      const [env, rookery] = [{ DATA_DIR }, commandOn(DATA_DIR)]
+      const [env, rookery] = [{ DATA_DIR, ROOKERY_COMMAND: "rookery" }, commandOn(DATA_DIR)]
+      const printed = (text) => [...text.matchAll(/^ {2}DATA_DIR=(\S{1,300}) rookery (.{1,500})$/gm)]
+      const type = ([, DATA_DIR, args]) => output(args.split(" "), { DATA_DIR, ROOKERY_COMMAND: "rookery" })
       const { one, url } = yield* startOne(DATA_DIR)
       const [ada, bob] = [yield* makeToken(env, "ada"), yield* makeToken(env, "bob")]
+      yield* makeToken(env, "eve")
       yield* post(url, ada, "saved")
-      yield* post(url, bob, "goes with its account")
       const regretted = yield* post(url, ada, "regretted")
       yield* output(["backup", file], env)
       yield* post(url, ada, "later")
-      for (
-        const args of [["posts", "delete", regretted], ["accounts", "delete", "bob"], ["accounts", "free-name", "bob"]]
-      ) {
-        yield* output(args, env)
-      }
-      yield* rookery(["restore", file], 1, /not empty: \S+data has a server without a name with 1 account.*rehearse/)
+      yield* output(["posts", "delete", regretted], env)
+      yield* output(["accounts", "delete", "eve"], env)
+      assert.strictEqual((yield* ask(`${url}/api/x/account/delete`, bob, { password: "correct-horse" })).status, 200)
+      yield* rookery(["restore", file], 1, /not empty: \S+data has a server without a name with \d account[^]*rehearse/)
       yield* stop(one)
 
-      const said = yield* output(["restore", "--replace", file], env)
+      const refused = yield* Program.run("rookery", ["restore", "--replace", file], env)
+      assert.strictEqual(refused.code, 1)
+      assert.isFalse(existsSync(join(DATA_DIR, "before-restore")))
+      const [goBack, bringBack] = printed(refused.output)
+      assert.strictEqual(bringBack[2], `bring-back ${file} --deleted-after ${/a backup of (\S+),/.exec(refused.output)[1]}`)
+
+      const said = yield* type(goBack)
       assert.match(said, /replacing the database: \S+data has .* after the backup: 1 post and 0 accounts are lost/)
-      assert.include(said, "kept from after the backup:\n  deleted accounts and groups: 1\n  deleted posts: 1\n")
+      const [undo, ...deletions] = printed(said)
+      assert.deepStrictEqual(deletions.map(([, , args]) => args), ["accounts delete bob"])
+      assert.include(yield* type(deletions[0]), "deleted bob")
+      assert.include(yield* output(["accounts", "list"], env), "eve")
       const restored = yield* startOne(DATA_DIR)
-      assert.deepStrictEqual(yield* homeAt(restored.url, ada), ["<p>saved</p>"])
+      assert.deepStrictEqual(yield* homeAt(restored.url, ada), ["<p>regretted</p>", "<p>saved</p>"])
       yield* stop(restored.one)
 
-      const [undo] = /restore --replace \S+ --exact/.exec(said)
-      yield* output(undo.split(" "), env)
-      assert.notInclude(yield* output(["accounts", "list"], env), "bob")
-      const undone = yield* startOne(DATA_DIR)
-      assert.deepStrictEqual(yield* homeAt(undone.url, ada), ["<p>later</p>", "<p>saved</p>"])
-      yield* stop(undone.one)
-
-      assert.notInclude(yield* output(["restore", "--replace", "--exact", file], env), "kept from")
-      assert.lengthOf(readdirSync(join(DATA_DIR, "before-restore")), 3)
-      assert.include(yield* output(["accounts", "list"], env), "bob")
-      assert.deepStrictEqual(yield* homeAt((yield* startOne(DATA_DIR)).url, ada), ["<p>regretted</p>", "<p>saved</p>"])
+      yield* type(undo)
+      assert.notInclude(yield* output(["accounts", "list"], env), "eve")
+      assert.lengthOf(readdirSync(join(DATA_DIR, "before-restore")), 2)
+      assert.deepStrictEqual(yield* homeAt((yield* startOne(DATA_DIR)).url, ada), ["<p>later</p>", "<p>saved</p>"])
     }),
   LIMIT_MS
 )

@@ -51,7 +51,7 @@ describe("a backup of the running server", () => {
         yield* ask(`${url}/api/v1/statuses`, token, { status: "lost" })
         assert.lengthOf(yield* homeAt(url, token), 2)
 
-        yield* rookery(["restore", file, "--replace"], 1, /stop all its processes/)
+        yield* rookery(["restore", file, "--replace", "--exact"], 1, /stop all its processes/)
         one.kill("SIGTERM")
         yield* one.ended
         yield* rookery(["restore", file], 1, /not empty/)
@@ -61,11 +61,11 @@ describe("a backup of the running server", () => {
         const blocked = join(folder, "blocked")
         mkdirSync(blocked)
         writeFileSync(join(blocked, path.split("/")[2]!), "")
-        yield* rookery(["restore", file, "--replace"], 1, /MediaStore.put/, { MEDIA_FOLDER: blocked })
+        yield* rookery(["restore", file, "--replace", "--exact"], 1, /MediaStore.put/, { MEDIA_FOLDER: blocked })
         yield* rookery(["accounts", "list"], 0, /ada +owner +2 /)
 
         rmSync(join(dataDir, "media"), { recursive: true })
-        yield* rookery(["restore", file, "--replace"], 0, /restored/)
+        yield* rookery(["restore", file, "--replace", "--exact"], 0, /restored/)
         const again = yield* startOne(dataDir)
         yield* ask(`${again.url}/api/v1/statuses`, token, { status: "new" })
         assert.deepStrictEqual(yield* homeAt(again.url, token), ["<p>new</p>", "<p>saved</p>"])

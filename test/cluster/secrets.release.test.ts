@@ -94,12 +94,12 @@ it.live("a backup shows no secret once there is a key, and needs that key", () =
     assert.deepStrictEqual(inBackup(), [])
 
     yield* query("CREATE TABLE untouched ()")
-    yield* rookery(`restore --replace ${backup}`, 1, /but the settings have only/, { ENCRYPTION_KEY: second })
+    yield* rookery(`restore --replace --exact ${backup}`, 1, /but the settings have only/, { ENCRYPTION_KEY: second })
     yield* query("DROP TABLE untouched")
-    yield* rookery(`restore --replace --without-key ${backup}`, 0, new RegExp(`forget-key ${firstId}`))
+    yield* rookery(`restore --replace --exact --without-key ${backup}`, 0, new RegExp(`forget-key ${firstId}`))
     writeFileSync(keyFile, `${second}\r\n${first}\n`)
     const both = { ENCRYPTION_KEY_FILE: keyFile }
-    yield* rookery(`restore --replace ${backup}`, 0, /restored/, both)
+    yield* rookery(`restore --replace --exact ${backup}`, 0, /restored/, both)
     const rotated = yield* serving(
       both,
       Effect.fnUntraced(function*(url) {

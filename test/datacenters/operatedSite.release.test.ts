@@ -203,9 +203,10 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
         queryAt(a.database.DATABASE_URL!, "SELECT FROM gossip_outbox"),
         (rows) => !rows.length
       )
-      yield* site(["restore", backup, "--replace"], 1, "cell a: Rookery runs on this database")
+      yield* site(["restore", backup, "--replace", "--exact"], 1, "cell a: Rookery runs on this database")
+      yield* site(["restore", backup, "--replace"], 1, `site restore ${backup} --replace --exact\n\nWith several`)
       yield* a.stop
-      yield* site(["restore", backup], 1, "cell a: its database is not empty")
+      yield* site(["restore", backup], 1, "cell a: the database is not empty")
       const damaged = join(folder, "damaged")
       for (
         const [damage, says] of [
@@ -218,7 +219,7 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
         damage()
         assert.include((yield* Effect.flip(SiteRestore.check(damaged))).message, says)
       }
-      yield* site(["restore", damaged, "--replace"], 1, "belongs to another backup")
+      yield* site(["restore", damaged, "--replace", "--exact"], 1, "belongs to another backup")
       const other = join(folder, "other")
       cpSync(join(dataDir, "site"), other, { recursive: true })
       for (const file of ["a/links.json", "b/links.json"].map((path) => join(other, path))) {
@@ -227,21 +228,16 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
       const ofOther = { DATA_DIR: other, DATACENTER: "a", LINK_CREDENTIALS: join(other, "a/links.json") }
       const otherTopology = { TOPOLOGY: join(other, "topology.json") }
       writeFileSync(join(other, "b/cell.env"), `DATABASE_URL=${b.database.DATABASE_URL}\n`)
-      yield* site(["restore", backup, "--replace"], 1, "backup of another site", { ...ofOther, ...otherTopology })
+      yield* site(["restore", backup, "--replace", "--exact"], 1, "backup of another site", { ...ofOther, ...otherTopology })
       assert.lengthOf(yield* queryAt(a.database.DATABASE_URL!, "SELECT FROM posts WHERE text = 'too late'"), 1)
 
-      yield* site(["restore", backup, "--replace"], 0, "deleted posts: 1")
-      for (const { database } of [a, b]) {
-        const shown = `SELECT FROM posts WHERE id = ${saved.id} AND deleted_at IS NULL`
-        assert.isEmpty(yield* queryAt(database.DATABASE_URL!, shown))
-      }
       yield* site(["restore", backup, "--replace", "--exact"], 0, "all cells agree")
       yield* isAsInBackup("after the restore")
 
       // The data folder is lost, and a comes back on an embedded Postgres.
       rmSync(dataDir, { recursive: true })
       a.database = {}
-      yield* site(["restore", backup], 1, "cell b: its database is not empty")
+      yield* site(["restore", backup], 1, "cell b: the database is not empty")
       assert.isFalse(existsSync(dataDir))
       yield* Effect.forEach(["DROP DATABASE b", "CREATE DATABASE b"], (text) => standby.query(text))
       yield* Effect.gen(function*() {

@@ -96,7 +96,7 @@ it.live(
       const backup = join(folder, "a.backup")
       assert.strictEqual((yield* Program.run("rookery", ["backup", backup], a.env)).code, 0)
       for (const [env, conflict] of [[b.env, "DATACENTER is b"], [b.alone, "the database belongs to b"]] as const) {
-        const restored = yield* Program.run("rookery", ["restore", backup, "--replace"], env)
+        const restored = yield* Program.run("rookery", ["restore", backup, "--replace", "--exact"], env)
         assert.include(restored.output, `a backup of the datacenter a, but ${conflict}`)
       }
     }),

@@ -6,7 +6,6 @@ import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import * as SiteRejoin from "@rookery/datacenters/rejoin/SiteRejoin"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as Dump from "@rookery/store/backup/Dump"
-import * as LaterChanges from "@rookery/store/backup/later/LaterChanges"
 import { load } from "@rookery/store/backup/Load"
 import { markRestored } from "@rookery/store/backup/Restored"
 import { Effect, Stream } from "effect"
@@ -183,71 +182,3 @@ it.live("datacenters that rejoin one by one know who must rejoin again", () =>
     assert.deepEqual(yield* turn(east, [1]), { unasked: [], behind: [] })
     assert.isUndefined(yield* postAt(east, deleted))
   }), 200_000)
-
-it.live.each(["all cells", "one cell"])(
-  "a restore of %s keeps later deletions, blocks and locks",
-  (which) =>
-    Effect.gen(function*() {
-      const deployment = yield* make({
-        postgresUrl: inject("postgresUrl"),
-        seed: 1,
-        datacenters: 2,
-        site: "main",
-        gossip: quiet
-      })
-      const [east, west] = deployment.all as [Datacenter, Datacenter]
-      yield* Effect.forEach(deployment.all, serveUsernames)
-      const settled = soon("the cells agree", Agree.check(deployment))
-      const [ann, leaver, near] = yield* Effect.forEach(["ann", "leaver", "near"], (name) => signUp(east, name))
-      const [bob, removed, blocked] = yield* Effect.forEach(["bob", "removed", "blocked"], (name) => signUp(west, name))
-      yield* settled
-      yield* Effect.forEach([near, bob, removed, blocked], (one) => one.follow(ann))
-      yield* Effect.all([ann.follow(blocked), ann.follow(bob), leaver.follow(bob), settled])
-      const deleted = yield* ann.post("deleted")
-      yield* soon("west has the post", Effect.filterOrFail(postAt(west, deleted), (post) => post !== undefined))
-      const restored = which === "all cells" ? deployment.all : [east]
-      const backups = yield* Effect.forEach(
-        restored,
-        (cell) =>
-          cell.command(() =>
-            Effect.flatMap(
-              Dump.open,
-              ({ layout, rows }) =>
-                Effect.map(Stream.runCollect(rows), (all) => ({ cell, layout, all, backupAt: Date.now() }))
-            )
-          )
-      )
-
-      yield* Effect.all([
-        ann.remove(deleted),
-        ann.block(blocked),
-        ann.block(near),
-        ann.follow(bob, false),
-        leaver.leave
-      ])
-      yield* Effect.all([ann.change(removed, { _tag: "RemoveFollower" }), ann.update({ locked: true }), settled])
-      for (const { cell } of backups) yield* Effect.andThen(cell.stop, deployment.network.wipe(cell.name))
-      for (const { all, backupAt, cell, layout } of backups) {
-        const restore = LaterChanges.keepAcross(load(layout, Stream.fromIterable(all), () => {}), {
-          backupAt,
-          isExact: false
-        })
-        yield* cell.command(() => SqlClient.SqlClient.use((sql) => sql.withTransaction(restore)))
-      }
-      if (which === "all cells") assert.deepEqual((yield* rejoinSite(restored)).differences, [])
-      else yield* east.command(rejoin)
-      yield* Effect.forEach(restored, (cell) => cell.start)
-      yield* settled
-
-      for (const cell of deployment.all) {
-        assert.isUndefined(yield* postAt(cell, deleted))
-        assert.isUndefined(yield* named(cell, "leaver"))
-        assert.deepInclude(yield* named(cell, "ann"), { locked: true })
-        const follows = yield* query(cell, "SELECT follower, followee FROM follows WHERE active")
-        assert.deepEqual(follows, [{ follower: bob.id, followee: ann.id }])
-      }
-      assert.deepInclude(yield* near.relation(ann), { blockedBy: true })
-      assert.deepInclude(yield* blocked.relation(ann), { blockedBy: true })
-    }),
-  200_000
-)

@@ -132,7 +132,7 @@ const live = Effect.gen(function*() {
   const restore = `rookery restore --identity /root/key.txt ${file}`
   assert.match(yield* type(`DATA_DIR=/other ${restore}`), /uses DATA_DIR=\/other[^]*restored/)
   assert.match(yield* type(restore, 1), /not empty: \/var\/lib\/rookery has/)
-  assert.include(yield* type(`rookery install --restore ${file} --identity key.txt`, 1), "To keep that server")
+  assert.include(yield* type(`rookery install --restore ${file} --identity key.txt`, 1), "To go back, stop Rookery")
   assert.deepStrictEqual(yield* home, ["lost", "third", "second", "first"])
   yield* type('rookery accounts list > /dev/null; test -z "$(find /var/lib/rookery -user root)"')
 

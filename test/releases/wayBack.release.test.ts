@@ -1,4 +1,4 @@
-/** Upgrades the data folder of the previous release, and goes back with the command that the upgrade prints. */
+/** Upgrades the data folder of an earlier release, and goes back with the command that the upgrade prints. */
 import { assert, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { migrations } from "@rookery/migrations/AllMigrations"
@@ -11,15 +11,15 @@ import * as Program from "../cluster/Program.ts"
 import { until } from "../datacenters/People.ts"
 import { fill, read } from "./Community.ts"
 import { publicUrl } from "./Credentials.ts"
-import { previous } from "./Releases.ts"
+import { previous, releases } from "./Releases.ts"
 
-const WAY_BACK = /^ {2}(DATA_DIR=\S{1,300}) rookery (restore --replace (\S{1,300}))$/m
+const WAY_BACK = /^ {2}(DATA_DIR=\S{1,300}) rookery (restore --replace (\S{1,300})(?: --exact)?)$/m
 
 const stop = (program) => Effect.andThen(Effect.sync(() => program.kill("SIGTERM")), program.ended)
 
 /** Fills a data folder with the release, and stops it. */
-const prepare = Effect.fnUntraced(function*() {
-  const checkout = yield* programsOf(previous)
+const prepare = Effect.fnUntraced(function*(release) {
+  const checkout = yield* programsOf(release)
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
   const env = {
@@ -32,7 +32,7 @@ const prepare = Effect.fnUntraced(function*() {
     ROOKERY_COMMAND: "rookery"
   }
   const startOld = Effect.tap(
-    Program.startCommand(process.execPath, [join(checkout, previous.start)], env),
+    Program.startCommand(process.execPath, [join(checkout, release.start)], env),
     (server) => server.says(/is running at/, 120_000)
   )
   const old = yield* startOld
@@ -43,8 +43,8 @@ const prepare = Effect.fnUntraced(function*() {
 })
 
 /** Returns the output of a last start, which has nothing to migrate. */
-const story = Effect.fnUntraced(function*() {
-  const { checkout, env, filled, shown, startOld, url } = yield* prepare()
+const story = Effect.fnUntraced(function*(release) {
+  const { checkout, env, filled, shown, startOld, url } = yield* prepare(release)
   const { one } = yield* startOne(env.DATA_DIR, env)
   const [, settings, command, file] = yield* one.says(WAY_BACK)
   assert.strictEqual((yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "lost" })).status, 200)
@@ -71,8 +71,8 @@ const story = Effect.fnUntraced(function*() {
 }, Effect.scoped)
 
 /** Returns the output of today's server. The release then opens the same folder, and has what was written meanwhile. */
-const storyWithoutMigration = Effect.fnUntraced(function*() {
-  const { env, filled, shown, startOld, url } = yield* prepare()
+const storyWithoutMigration = Effect.fnUntraced(function*(release) {
+  const { env, filled, shown, startOld, url } = yield* prepare(release)
   const { one } = yield* startOne(env.DATA_DIR, env)
   const { body } = yield* ask(`${url}/api/v1/statuses`, filled.mallory.token, { status: "kept" })
   const { output } = yield* stop(one)
@@ -86,12 +86,13 @@ const storyWithoutMigration = Effect.fnUntraced(function*() {
 
 const newestMigration = Object.keys(migrations).at(-1)
 
-describe(`from ${previous.version}`, () => {
-  const [how, run] = newestMigration === previous.schema
+// 0.10 is the last release without --exact.
+describe.each([releases.find(({ version }) => version === "0.10"), previous])("from $version", (release) => {
+  const [how, run] = newestMigration === release.schema
     ? ["needs no saved rows, since the schema is the same", storyWithoutMigration]
     : ["leads through the saved rows, until they are a week old", story]
   it(`the way back ${how}`, async ({ skip }) => {
-    if (!(await Effect.runPromise(hasCommit(previous.commit)))) skip(`git does not have ${previous.commit}`)
-    assert.notMatch(await Effect.runPromise(run()), WAY_BACK)
+    if (!(await Effect.runPromise(hasCommit(release.commit)))) skip(`git does not have ${release.commit}`)
+    assert.notMatch(await Effect.runPromise(run(release)), WAY_BACK)
   }, 400_000)
 })

@@ -60,7 +60,7 @@ describe("a conversion", () => {
 
         yield* rookery(["backup", backup], 0, /3 files of pictures/, env)
         bucket.objects.clear()
-        yield* rookery(["restore", backup, "--replace"], 0, /restored/, env)
+        yield* rookery(["restore", backup, "--replace", "--exact"], 0, /restored/, env)
 
         // Saves the wait until the claim of the dead process ends.
         yield* SqlClient.SqlClient.use((sql) => sql`UPDATE media_conversions SET claimed_until = now()`).pipe(

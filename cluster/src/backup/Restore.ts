@@ -1,8 +1,8 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C changes no rows. */
 import * as Load from "@rookery/config/Load"
 import { reasonOf } from "@rookery/observe/ReasonOf"
-import * as LaterChanges from "@rookery/store/backup/later/LaterChanges"
 import { hasData, load } from "@rookery/store/backup/Load"
+import { holdOverduePosts } from "@rookery/store/backup/Restored"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
 import { requireRights } from "@rookery/store/db/ServerChecks"
 import { MediaStore } from "@rookery/store/media/MediaStore"
@@ -87,16 +87,6 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
       )
   )
 
-/** The error describes the server, since an operator who wants to test a backup may have reached production. */
-export const requireEmpty = Effect.gen(function*() {
-  if (!(yield* hasData)) return
-  return yield* new AdminError({
-    message: `the database is not empty: ${yield* ServerText.describe}. To try the backup, use "rookery backups ` +
-      'rehearse". To restore it beside this server, choose an empty database with DATA_DIR or DATABASE_URL. Only if ' +
-      "you want to lose all that this server has, add --replace"
-  })
-})
-
 const inTemporaryFolder = <A>(run: () => Promise<A>): Effect.Effect<A, AdminError> =>
   Effect.tryPromise({
     try: run,
@@ -132,27 +122,22 @@ const hintsAtLocks = (error: unknown): boolean =>
   Predicate.isObject(error) &&
   (String(error["hint"]).includes("max_locks_per_transaction") || hintsAtLocks(error["cause"]))
 
-const refuseUnreadable = ({ cause }: LaterChanges.Unreadable) =>
-  new AdminError({
-    message: `the changes since the backup cannot be read from the database (${reasonOf(cause)}), so nothing was ` +
-      "restored. To restore without them, add --exact: deleted posts then return, and old passwords work again"
-  })
-
 interface Options {
+  /** Allows a database with data. A command asks the operator for that (restore/Choice.ts). */
   readonly replace: boolean
-  /** Keeps no changes from after the backup. */
-  readonly exact?: boolean
   readonly onStep: OnStep
 }
 
 /**
- * Replaces the database, and adds the pictures to the media store. Returns the later changes that it has kept, and as
- * `leftOut` the tables and columns that are not Rookery's.
+ * Replaces the database, and adds the pictures to the media store. Returns as `leftOut` the tables and columns that are
+ * not Rookery's.
  */
 export const restore = Effect.fnUntraced(
-  function*({ header, path, source }: Checked, { exact = false, onStep, replace }: Options) {
+  function*({ header, path, source }: Checked, { onStep, replace }: Options) {
     yield* requireRights
-    if (!replace) yield* requireEmpty
+    if (!replace && (yield* hasData)) {
+      return yield* new AdminError({ message: `the database is not empty: ${yield* ServerText.describe}` })
+    }
     const media = yield* MediaStore
     const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
@@ -163,14 +148,11 @@ export const restore = Effect.fnUntraced(
       }),
       Stream.filter((entry) => entry.kind === "rows")
     )
-    const { kept, result: leftOut } = yield* LaterChanges.keepAcross(
-      Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share))),
-      { backupAt: Date.parse(header.createdAt), isExact: exact }
-    )
-    return { kept, leftOut }
+    const leftOut = yield* Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share)))
+    if (replace) yield* holdOverduePosts
+    return { leftOut }
   },
   Effect.scoped,
   whileStopped,
-  explainFullLockTable,
-  Effect.catchTag("Unreadable", refuseUnreadable)
+  explainFullLockTable
 )

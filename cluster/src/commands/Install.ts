@@ -28,7 +28,7 @@ const flags = {
     )
   ),
   identity,
-  replace: toggle("replace", "with --restore: replace the data of the installed server"),
+  replace: toggle("replace", "with --restore and --exact: replace the data of the installed server"),
   exact,
   withoutKey: toggle("without-key", "with --restore: give up the secrets of a lost ENCRYPTION_KEY"),
   acceptLostMedia,

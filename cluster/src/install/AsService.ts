@@ -36,7 +36,7 @@ const idOf = (option: "-g" | "-u"): number => Number(execFileSync("id", [option,
  * in /root counts too, since the command would otherwise blame the folder's permissions.
  */
 const needsRootsFiles = (args: ReadonlyArray<string>, uid: number): boolean =>
-  args.slice(0, 2).some((word) => word === "restore" || word === "rehearse") &&
+  args.slice(0, 2).some((word) => ["restore", "rehearse", "bring-back"].includes(word)) &&
   args.map((one) => one.replace(/^--identity=/, "")).some((one) =>
     one.startsWith("/root/") || (isAbsolute(one) && existsSync(one) && statSync(one).uid !== uid)
   )

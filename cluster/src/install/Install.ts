@@ -61,7 +61,8 @@ const makePlan = async (machine: Machine.Machine, source: Releases.Package, opti
     await Recovery.plan(machine, restore, {
       isInstalled: installed !== undefined,
       release: wanted.folder,
-      settings: found
+      settings: found,
+      installFlags: { domain: options.domain, fronts: options.fronts }
     })
 
   const noted = { files: files.hashes, settings: names }

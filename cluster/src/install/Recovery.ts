@@ -6,10 +6,12 @@ import { isAbsolute } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import * as Restore from "../backup/Restore.ts"
+import * as Choice from "../backup/restore/Choice.ts"
 import * as Preview from "../backup/restore/Preview.ts"
 import * as Find from "../backup/scheduled/Find.ts"
 import * as Manifest from "../backup/site/Manifest.ts"
 import * as CellFolder from "../local/CellFolder.ts"
+import { argumentsOf, type Flags, rookery } from "../programs/CommandLine.ts"
 import { failureText } from "../programs/FailureText.ts"
 import * as Keys from "../secrets/Keys.ts"
 import * as Commands from "./Commands.ts"
@@ -32,8 +34,8 @@ const refuse = (message: string) => new AdminError({ message })
 
 const ofSeveral = (name: string) =>
   refuse(
-    `${name} is a backup of several cells or datacenters: install without --restore, and see "A site of cells" in ` +
-      "docs/operations/backup.md"
+    `${name} is a backup of several cells or datacenters: install without --restore, and see ` +
+      "docs/operations/site-backup.md"
   )
 
 const examine = Effect.fnUntraced(function*({ address, identity, withoutKey }: Options) {
@@ -53,7 +55,7 @@ const examine = Effect.fnUntraced(function*({ address, identity, withoutKey }: O
   if (shardsPerGroup !== configuration.shardsPerGroup) {
     return yield* refuse(`${source.name} needs SHARDS_PER_GROUP=${shardsPerGroup} in ${PATH}`)
   }
-  return { backup: `${source.name}, a backup of ${header.createdAt}`, lostKeys: missing }
+  return { backup: { path: source.name, createdAt: header.createdAt }, lostKeys: missing }
 })
 
 /** Reads the start of the backup, so that a missing file or key is found before anything changes. */
@@ -73,43 +75,45 @@ const takeOverBackups = async (machine: Machine.Machine, folder: string): Promis
     : []
 }
 
+interface Situation {
+  readonly isInstalled: boolean
+  /** The folder of the new package. */
+  readonly release: string
+  readonly settings: Settings
+  /** The other flags of `rookery install`. */
+  readonly installFlags: Flags
+}
+
 /**
- * `release` is the new package. `checking` comes before the first change that an installed server would notice, and
- * `restoring` before the unit is enabled: after a failure and a reboot, no empty server must start.
+ * `checking` comes before the first change that an installed server would notice, and `restoring` before the unit is
+ * enabled: after a failure and a reboot, no empty server must start.
  */
 export const plan = async (
   machine: Machine.Machine,
   options: Options,
-  { isInstalled, release, settings }: { isInstalled: boolean; release: string; settings: Settings }
+  { installFlags, isInstalled, release, settings }: Situation
 ) => {
   if (!machine.isRunning) throw refuse("--restore needs a running machine, and does not work with --root")
-  const { acceptLostMedia, address, exact, identity, replace, withoutKey } = options
+  const { address, ...flags } = options
   const { backup, lostKeys } = await describe(options, settings)
   const requireEmpty = async () => {
     const { description, hasAccounts } = await Commands.askDatabase(machine, release)
     if (!hasAccounts) return
-    throw refuse(
-      `${description}. To keep that server, run this without --restore. To try the backup, use "rookery backups ` +
-        'rehearse". Only if you want to lose all that it has, add --replace'
+    throw Choice.refusal(
+      { command: `${rookery} install --restore`, address: backup.path, flags: { ...installFlags, ...flags } },
+      { server: description, backup, now: Date.now(), rookery: "rookery" }
     )
   }
-  const flags = [
-    ...identity === undefined ? [] : ["--identity", identity],
-    ...replace ? ["--replace"] : [],
-    ...withoutKey ? ["--without-key"] : [],
-    ...exact ? ["--exact"] : [],
-    ...acceptLostMedia ? ["--accept-lost-media"] : []
-  ]
   const restore = () =>
-    machine.show(...Commands.lineOf(release, "restore", address, ...flags)).catch(() => {
+    machine.show(...Commands.lineOf(release, "restore", address, ...argumentsOf(flags))).catch(() => {
       throw refuse("the restore has failed, and the server is stopped. Correct what it says above, and run this again")
     })
   return {
-    checking: isInstalled && !replace ? [{ text: "check that the server is empty", apply: requireEmpty }] : [],
+    checking: isInstalled && !(flags.replace && flags.exact) ? [{ text: "check that the server is empty", apply: requireEmpty }] : [],
     restoring: [
       ...isInstalled ? [Machine.command(machine, "systemctl", "stop", UNIT)] : [],
       ...await takeOverBackups(machine, settings["BACKUP_TO"] || BACKUPS),
-      { text: `restore ${backup}`, apply: restore },
+      { text: `restore ${backup.path}, a backup of ${backup.createdAt}`, apply: restore },
       ...lostKeys.map((id) => ({
         text: `give up the secrets of the key ${id}`,
         apply: () => machine.show(...Commands.lineOf(release, "secrets", "forget-key", id))

@@ -36,7 +36,7 @@ export const commands = async (
   const identity = settings["BACKUP_PUBLIC_KEY"] ? " --identity KEY" : ""
   const restoring = [
     ...await lacksBus(machine, previous) ? ["  apt-get install -y dbus && systemctl start dbus"] : [],
-    `  rookery restore --replace ${file ?? `FILE${identity}`}`
+    `  rookery ${SavedRows.restoreArguments(previous.schema, file ?? `FILE${identity}`)}`
   ]
   return [
     `To go back to the previous version${isMigrated ? ", and lose what was written since the upgrade" : ""}:\n`,

@@ -18,5 +18,16 @@ export const start: string = installed === undefined ? "npm start" : `${installe
 export const quote = (value: string): string =>
   /^[\w./:@%+,-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`
 
+/** The values of a command's flags, by their names in camelCase. */
+export type Flags = Readonly<Record<string, boolean | number | string | ReadonlyArray<string> | undefined>>
+
+/** `{ withoutKey: true, server: ["a"] }` becomes `--without-key --server a`. */
+export const argumentsOf = (flags: Flags): ReadonlyArray<string> =>
+  Object.entries(flags).flatMap(([key, value]) => {
+    const flag = `--${key.replaceAll(/[A-Z]/g, "-$&").toLowerCase()}`
+    if (typeof value === "boolean") return value ? [flag] : []
+    return [value ?? []].flat().flatMap((one) => [flag, String(one)])
+  })
+
 /** Rewrites the commands in an error message. The packages that write them do not know how they were installed. */
 export const localize = (message: string): string => message.replaceAll(IN_CHECKOUT, () => rookery)

@@ -13,6 +13,7 @@ import * as SavedRows from "./SavedRows.ts"
 
 const wayBack = (
   dataDir: string,
+  schema: string,
   file: string,
   size: number
 ): string => `The rows (${
@@ -20,7 +21,7 @@ const wayBack = (
 }) are kept for ${SavedRows.KEPT_DAYS} days. To go back to the earlier version, and lose what is written from now on,
 stop Rookery, install that version again, and run this with it. Then delete the file.
 
-  DATA_DIR=${quote(resolve(dataDir))} ${rookery} restore --replace ${quote(file)}
+  DATA_DIR=${quote(resolve(dataDir))} ${rookery} ${SavedRows.restoreArguments(schema, quote(file))}
 `
 
 /** Does nothing unless a migration is due. It writes to standard error, since scripts read the output of commands. */
@@ -32,7 +33,7 @@ export const saveRows = Effect.fnUntraced(function*(configuration: Configuration
   const file = SavedRows.fileOf(dataDir, schema)
   const { write } = yield* Effect.promise(() => import("./RowsFile.ts"))
   yield* Effect.matchEffect(write(file), {
-    onSuccess: (size) => Effect.andThen(Console.error(wayBack(dataDir, file, size)), SavedRows.expire(dataDir)),
+    onSuccess: (size) => Effect.andThen(Console.error(wayBack(dataDir, schema, file, size)), SavedRows.expire(dataDir)),
     onFailure: (error) => SafetyCopy.onFailure("upgrade", error, configuration)
   })
 })

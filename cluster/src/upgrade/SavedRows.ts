@@ -17,6 +17,13 @@ const DAY_MS = 86_400_000
 
 export const fileOf = (dataDir: string, schema: string): string => join(folderOf(dataDir), `${schema}.backup`)
 
+/** The schema of 0.11. From that release on, going back needs `--exact`. Earlier releases refuse the flag. */
+const FIRST_WITH_EXACT = "0175"
+
+/** The arguments with which the release that has `schema` goes back to a backup. `file` is quoted for the shell. */
+export const restoreArguments = (schema: string, file: string): string =>
+  `restore --replace ${file}${schema >= FIRST_WITH_EXACT ? " --exact" : ""}`
+
 export const folderOf = (dataDir: string): string => resolve(dataDir, "before-upgrade")
 
 const folderBeforeRestores = (dataDir: string): string => resolve(dataDir, "before-restore")

@@ -1,6 +1,8 @@
 /** Installs small packages into a folder, and records the programs instead of running them. test/package runs the real ones. */
 import { assert, describe, expect, it } from "@effect/vitest"
+import { encode } from "@rookery/cluster/backup/BackupFile"
 import { install } from "@rookery/cluster/install/Install"
+import { Effect, Stream } from "effect"
 import { execSync } from "node:child_process"
 import { hash } from "node:crypto"
 import * as fs from "node:fs"
@@ -383,6 +385,32 @@ describe("an upgrade", () => {
     for (const source of [next, undefined]) {
       await expect(go({}, source)).rejects.toThrow(`${link}  rookery restore --replace ${file}\n`)
     }
+  })
+
+  it("the way back has --exact if the previous version needs it", async (test) => {
+    const { at, go, release } = setUp(test)
+    await go({ domain }, release(75))
+    const file = "/var/lib/rookery/before-upgrade/0175_some.backup"
+    put(at(file), "")
+    assert.include(await go({}, release(76)), `  rookery restore --replace ${file} --exact\n`)
+  })
+
+  it("--restore --replace refuses without --exact, before it stops the server", async (test) => {
+    const { answers, at, go, ran } = setUp(test)
+    await go({ domain })
+    const address = at("/file")
+    const header = {
+      createdAt: "2026-12-24T02:00:00.000Z",
+      hasPictures: false,
+      layout: { schema: "0175_outbox_statistics", tables: [], partitions: [], functions: [], triggers: [], sequences: [] }
+    }
+    put(address, Buffer.concat(await Effect.runPromise(Stream.runCollect(encode(Stream.succeed({ kind: "header", header }))))))
+    answers["env"] = "/var/lib/rookery has a server\naccounts: 3\n"
+    const restore = { address, replace: true, exact: false, withoutKey: false, acceptLostMedia: true }
+    const { message } = await go({ fronts: 0, restore }).catch((error) => error)
+    assert.include(message, `install --restore ${address} --fronts 0 --replace --exact --accept-lost-media\n`)
+    assert.include(message, `  rookery bring-back ${address} --deleted-after ${header.createdAt}\n`)
+    assert.notInclude(ran.join(), "systemctl stop")
   })
 
   it("keeps two earlier copies, and deletes only its own, once the new one runs", async (test) => {

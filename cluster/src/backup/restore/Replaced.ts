@@ -2,8 +2,10 @@
  * Before a restore replaces a database, reports what will be lost, and saves the rows so that the operator can undo.
  */
 import { load } from "@rookery/config/Load"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as Contents from "@rookery/store/backup/Contents"
+import * as OwnDeletions from "@rookery/store/backup/OwnDeletions"
 import { Clock, Console, Effect } from "effect"
 import { SqlError } from "effect/sql"
 import { rm } from "node:fs/promises"
@@ -50,14 +52,35 @@ const saveRows = Effect.gen(function*() {
   )
 )
 
-/** Returns the file with the saved rows. Undefined for an empty database, or if the operator allows a restore without. */
+export interface Saved {
+  /** The saved rows. Undefined if the operator allows a restore without them. */
+  readonly file: string | undefined
+  /** The accounts that members had deleted themselves. */
+  readonly ownDeletions: ReadonlyArray<AccountId>
+}
+
+/** Returns undefined for an empty database. */
 export const save = Effect.fnUntraced(function*(checked: Restore.Checked) {
   // Fails if a server is running, before anything is printed or saved.
   yield* Restore.whileStopped(Effect.void)
-  return (yield* announce(checked)) ? yield* saveRows : undefined
+  if (!(yield* announce(checked))) return undefined
+  const ownDeletions = yield* orWarn("the accounts that members have deleted cannot be read", [])(OwnDeletions.read)
+  const saved: Saved = { file: yield* saveRows, ownDeletions }
+  return saved
 })
 
-/** Runs `restore`, which replaces the database. `file` is the result of {@link save}. */
+/** Call it after the restore. */
+export const printOwnDeletions = Effect.fnUntraced(function*(saved: Saved | undefined) {
+  const usernames = yield* OwnDeletions.presentOf(saved?.ownDeletions ?? [])
+  if (usernames.length === 0) return
+  const { condition, rookery } = yield* ServerText.command
+  yield* Console.log([
+    `the restore has brought back accounts that their owners had deleted. To delete them again${condition}:`,
+    ...usernames.map((username) => `  ${rookery} accounts delete ${quote(username)}`)
+  ].join("\n"))
+})
+
+/** Runs `restore`, which replaces the database. `file` is from {@link save}. */
 export const withUndoFile = <A, E, R>(
   file: string | undefined,
   restore: Effect.Effect<A, E, R>

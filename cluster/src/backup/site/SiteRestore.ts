@@ -3,7 +3,6 @@
  * all cells are done. After an interruption, the next run continues with the remaining cells.
  */
 import * as Datacenters from "@rookery/datacenters/Datacenters"
-import { hasData } from "@rookery/store/backup/Load"
 import * as Restored from "@rookery/store/backup/Restored"
 import { migrate } from "@rookery/store/db/Migrate"
 import { requireRights } from "@rookery/store/db/ServerChecks"
@@ -16,7 +15,7 @@ import { AdminError } from "../../admin/AdminError.ts"
 import * as Database from "../../admin/Database.ts"
 import * as Keys from "../../secrets/Keys.ts"
 import * as Restore from "../Restore.ts"
-import * as KeptReport from "../restore/KeptReport.ts"
+import * as Choice from "../restore/Choice.ts"
 import * as Replaced from "../restore/Replaced.ts"
 import * as Find from "../scheduled/Find.ts"
 import * as Source from "../Source.ts"
@@ -59,8 +58,7 @@ export const check = Effect.fnUntraced(function*(path: string, identityFile?: st
 })
 
 export interface Options extends SiteRejoin.Options {
-  readonly replace: boolean
-  readonly exact: boolean
+  readonly request: Choice.Request
   readonly withoutKey: boolean
   /** Accepts a site whose links have other passwords. */
   readonly otherSite: boolean
@@ -108,10 +106,9 @@ const requireStopped = Restore.whileStopped(Effect.void)
 /** Whether an earlier run has already restored this cell. */
 const isRestoredFrom = ({ createdAt }: Checked) => Effect.map(Restored.siteBackup, (noted) => noted === createdAt)
 
-const requireReplaceable = Effect.fnUntraced(function*(backup: Checked, { replace }: Options) {
+const requireReplaceable = Effect.fnUntraced(function*(backup: Checked, { header, path }: Part, { request }: Options) {
   yield* requireRights
-  if (replace || !(yield* hasData) || (yield* isRestoredFrom(backup))) return
-  return yield* refuse("its database is not empty: add --replace to replace it")
+  if (!(yield* isRestoredFrom(backup))) yield* Choice.requireMade(request, { path, createdAt: header.createdAt })
 })
 
 const hasNoDatabase = ({ configuration: { dataDir, databaseUrl } }: Cells.Cell): boolean =>
@@ -130,21 +127,24 @@ const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
     if (part !== undefined) yield* Cells.within(cell)(requireSettings(cell, part, options))
     if (!hasNoDatabase(cell)) existing.set(cell, yield* Cells.open(cell, { mustExist: true }))
   }
+  for (const cell of existing.values()) {
+    const part = partOf(backup, cell)
+    if (part !== undefined) yield* cell.run(requireReplaceable(backup, part, options))
+  }
   yield* Effect.forEach(existing.values(), ({ run }) => run(requireStopped), { concurrency: "unbounded" })
-  for (const cell of existing.values()) if (partOf(backup, cell)) yield* cell.run(requireReplaceable(backup, options))
   const rejoin = yield* SiteRejoin.prepare(cells, options)
   // If the rows of one cell cannot be saved, no cell changes.
-  const undoFiles = new Map<Cells.Cell, string | undefined>()
+  const saved = new Map<Cells.Cell, Replaced.Saved | undefined>()
   for (const [cell, { run }] of existing) {
     const part = partOf(backup, cell)
     if (part !== undefined && !(yield* run(isRestoredFrom(backup)))) {
-      undoFiles.set(cell, yield* run(Replaced.save(part)))
+      saved.set(cell, yield* run(Replaced.save(part)))
     }
   }
 
   const restoreCell = Effect.fnUntraced(function*(cell: Cells.Cell) {
     const open = existing.get(cell) ?? (yield* Cells.open(cell, { mustExist: false }))
-    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell, undoFiles.get(cell), options))}`)
+    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell, saved.get(cell), options))}`)
     return open
   })
   return Effect.flatMap(Effect.forEach(cells, restoreCell, { concurrency: CELLS_AT_ONCE }), rejoin)
@@ -152,7 +152,7 @@ const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
 
 /** Restores the database of a cell. Returns a message for the operator. */
 const load = Effect.fnUntraced(
-  function*(backup: Checked, cell: Cells.Cell, undoFile: string | undefined, { exact }: Options) {
+  function*(backup: Checked, cell: Cells.Cell, saved: Replaced.Saved | undefined, { request }: Options) {
     const sql = yield* SqlClient.SqlClient
     const part = partOf(backup, cell)
     if (yield* isRestoredFrom(backup)) return "restored by an earlier run"
@@ -167,12 +167,12 @@ const load = Effect.fnUntraced(
         "it was added after the backup, and keeps what it has"
       )
     }
-    const { kept, leftOut } = yield* Replaced.withUndoFile(
-      undoFile,
-      inTransaction(Restore.restore(part, { replace: true, exact, onStep }))
+    const { leftOut } = yield* Replaced.withUndoFile(
+      saved?.file,
+      inTransaction(Restore.restore(part, { replace: request.flags.replace, onStep }))
     )
-    const result = leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
-    return [result, ...KeptReport.linesOf(kept)].join("\n  ")
+    yield* Replaced.printOwnDeletions(saved)
+    return leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
   }
 )
 

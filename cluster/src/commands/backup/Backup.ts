@@ -1,7 +1,6 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
 import { load } from "@rookery/config/Load"
 import * as Paths from "@rookery/config/Paths"
-import { forgetKeptUntil } from "@rookery/store/backup/later/History"
 import { markRestored, mustRejoin } from "@rookery/store/backup/Restored"
 import { checkShardCount } from "@rookery/store/db/Migrate"
 import { Console, Effect, Option } from "effect"
@@ -20,8 +19,9 @@ import * as BackupFile from "../../backup/BackupFile.ts"
 import * as MediaScan from "../../backup/media/MediaScan.ts"
 import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
-import * as KeptReport from "../../backup/restore/KeptReport.ts"
+import * as Choice from "../../backup/restore/Choice.ts"
 import * as Replaced from "../../backup/restore/Replaced.ts"
+import * as ServerText from "../../backup/restore/ServerText.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
@@ -116,27 +116,31 @@ interface RestoreOptions {
   readonly replace: boolean
   readonly withoutKey: boolean
   readonly exact: boolean
+  readonly identity: string | undefined
   /** Whether the command has picked the backup from a folder or a bucket. */
   readonly isChosen: boolean
 }
 
 /** Calls `onRestored` once the database has changed. */
 const restoreChecked = Effect.fnUntraced(
-  function*(checked: Restore.Checked, options: RestoreOptions, onRestored: () => void) {
-    const { exact, isChosen, replace, withoutKey } = options
+  function*(checked: Restore.Checked, { isChosen, ...flags }: RestoreOptions, onRestored: () => void) {
+    const { replace, withoutKey } = flags
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
     const missing = yield* Restore.requireKeys(checked, withoutKey)
     yield* Effect.gen(function*() {
       yield* BackupOwner.requireDatabase(checked.owner)
-      if (!replace) yield* Restore.requireEmpty
-      else if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
-      const { kept, leftOut } = yield* Replaced.withUndoFile(
-        yield* Replaced.save(checked),
-        withSteps((onStep) => Restore.restore(checked, { replace, exact, onStep }))
+      if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
+      const { header: { createdAt }, path } = checked
+      const command = `${(yield* ServerText.command).rookery} restore`
+      yield* Choice.requireMade({ command, address: path, flags }, { path, createdAt })
+      const saved = yield* Replaced.save(checked)
+      const { leftOut } = yield* Replaced.withUndoFile(
+        saved?.file,
+        withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
       )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
-      for (const line of KeptReport.linesOf(kept)) yield* Console.log(line)
+      yield* Replaced.printOwnDeletions(saved)
       yield* printWithNextStep("restored", missing.length === 0)
       for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)
       yield* Effect.catchTag(
@@ -152,7 +156,7 @@ export const withoutKey = toggle("without-key", "restore although an encryption 
 
 export const exact = toggle(
   "exact",
-  "with --replace: also undo later deletions, password changes, blocks and sanctions"
+  "with --replace: go back to the backup, and undo later deletions, blocks and changes of passwords"
 )
 
 /** Finds and verifies the backup at `address`, and prints a summary. */
@@ -188,7 +192,7 @@ export const restore = Command.make(
   {
     file: pathArgument("file", "the file of the backup, or a folder or s3://BUCKET/PATH with scheduled backups"),
     identity,
-    replace: toggle("replace", "replace the database, but keep the later changes that protect people"),
+    replace: toggle("replace", "replace a database that is not empty. If it has accounts, add --exact"),
     exact,
     check: toggle("check", "only check the file; change nothing"),
     withoutKey,
@@ -214,7 +218,7 @@ export const recovered = Command.make(
   "recovered",
   {},
   () =>
-    Restore.whileStopped(Effect.andThen(markRestored, forgetKeptUntil)).pipe(
+    Restore.whileStopped(markRestored).pipe(
       Effect.andThen(printWithNextStep("ids and timelines of the lost time will not be used again")),
       adminLayer.withStores
     )

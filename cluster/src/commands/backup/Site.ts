@@ -9,6 +9,7 @@ import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
 import { allowNoSafetyCopy } from "../../admin/SafetyCopyFlag.ts"
 import * as MediaScan from "../../backup/media/MediaScan.ts"
+import * as ServerText from "../../backup/restore/ServerText.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
@@ -98,7 +99,7 @@ const restore = Command.make(
       Flag.atLeast(0),
       Flag.withDescription("a cell that has no scheduled backup, and keeps what it has; may be repeated")
     ),
-    replace: toggle("replace", "replace the databases of the cells, but keep the later changes that protect people"),
+    replace: toggle("replace", "replace databases that are not empty. If they have accounts, add --exact"),
     exact,
     check: toggle("check", "only check the backup; change nothing"),
     withoutKey,
@@ -121,7 +122,11 @@ const restore = Command.make(
       )
       for (const { cell, path } of scheduled === undefined ? [] : parts) yield* Console.log(`${cell}: ${path}`)
       yield* printKeys(parts.flatMap(({ header }) => header.keys ?? []))
-      if (!check) yield* printResult(yield* SiteRestore.restore(checked, options), options.without)
+      if (check) return
+      const { servers, ...flags } = options
+      const command = `${(yield* ServerText.command).rookery} site restore`
+      const request = { command, address: folder, flags: { ...flags, server: servers } }
+      yield* printResult(yield* SiteRestore.restore(checked, { ...options, request }), options.without)
     },
     withLostMedia,
     SafetyCopy.withFlag,

@@ -2,7 +2,6 @@
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { migrate, migrateTo } from "../db/Migrate.ts"
-import * as Moments from "../db/Moments.ts"
 import * as OnlineChanges from "../db/online/OnlineChanges.ts"
 import { partitionOptions, schemaLock } from "../db/Partitions.ts"
 import { texts } from "../db/Statement.ts"
@@ -134,7 +133,6 @@ export const load = Effect.fnUntraced(
     yield* migrate
     yield* OnlineChanges.finishWhileLocked(sql, "all tables")
     yield* renumberChanges(sql)
-    yield* Moments.copy(sql, "restoredAt", "restoredBeforeAt")
     yield* markRestored
 
     return layout.tables.flatMap(({ columns, name }) => {

@@ -6,6 +6,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"
+import * as FailedPosts from "../posts/FailedPosts.ts"
 
 /**
  * Microseconds since the start of our ids. No sequence or version rises that fast, so this is above all numbers of the
@@ -39,6 +40,12 @@ export const siteBackup = Effect.gen(function*() {
     SELECT value FROM cluster_settings WHERE name = ${mustRejoinSetting} AND value <> 'true'`
   return row?.value
 })
+
+/** Overdue scheduled posts were published or cancelled in the lost time, so their authors must decide again. */
+export const holdOverduePosts = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => FailedPosts.fail(sql, sql`scheduled_at <= clock_timestamp()`, "restored")
+)
 
 /** Run it while no server uses the database. Safe to repeat. */
 export const markRestored = Effect.gen(function*() {

@@ -7,14 +7,12 @@ import type { SqlClient } from "effect/sql"
 /**
  * `restoredAt` and `movedAt` end older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines, and
  * `invalidationsLostAt` makes all processes drop their caches. `changesLostAt` ends the rest of repair.
- * `restoredBeforeAt` is what `restoredAt` was in the last restored backup.
  */
 type Moment =
   | "changesLostAt"
   | "invalidationsLostAt"
   | "movedAt"
   | "restoredAt"
-  | "restoredBeforeAt"
   | "timelinesRebuiltAt"
 
 /** SQL for the clock of the database. */
@@ -27,9 +25,4 @@ export const millisOf = (moment: Moment): string =>
 /** Records that it happens now. */
 export const record = (sql: SqlClient.SqlClient, moment: Moment) => sql`
     INSERT INTO cluster_settings (name, value) VALUES (${moment}, ${sql.literal(nowMillis)}::text)
-    ON CONFLICT (name) DO UPDATE SET value = excluded.value`
-
-/** Gives `to` the time of `from`. */
-export const copy = (sql: SqlClient.SqlClient, from: Moment, to: Moment) => sql`
-    INSERT INTO cluster_settings (name, value) VALUES (${to}, ${sql.literal(millisOf(from))}::text)
     ON CONFLICT (name) DO UPDATE SET value = excluded.value`

@@ -1519,7 +1519,7 @@ CREATE TABLE moderation_log (
 ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
 CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION notify_of_log_entry();
+CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_log_entry();
 CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
 
 -- The accounts that a person has muted.

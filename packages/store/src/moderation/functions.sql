@@ -55,7 +55,7 @@ CREATE FUNCTION post_moderated() RETURNS trigger LANGUAGE plpgsql AS $$
 CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW
   WHEN (new.action = 'delete_post' AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
 
--- Tells a person of their new role, or the owners of a group of its deletion, unless a restore only repeats the change.
+-- Tells a person of their new role, or the owners of a group of its deletion.
 CREATE FUNCTION notify_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      person bigint;
@@ -75,5 +75,5 @@ CREATE FUNCTION notify_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
    END $$;
 CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW
   WHEN ((new.action = ANY (ARRAY['change_role', 'delete_account', 'delete_group']))
-    AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL
-    OR new.reason <> 'kept by a restore')) EXECUTE FUNCTION notify_of_log_entry();
+    AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval))
+  EXECUTE FUNCTION notify_of_log_entry();

@@ -782,7 +782,7 @@ END $function$`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_receiver_changed('account')`,
-  `CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION notify_of_log_entry()`
+  `CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_log_entry()`
 ]
 
 export default Effect.flatMap(
