@@ -23,7 +23,10 @@ it.live(
         yield* Effect.provideService(migrate, SqlClient.SqlClient, sql)
         yield* History.addPartitions(sql, { months: 120, members: 0, posts: 0 }, Date.now())
         assert.include((yield* rookery(url, "backup", file)).output, "wrote and checked")
-        assert.include((yield* rookery(url, "restore", file, "--replace", "--exact")).output, "raise max_locks_per_transaction")
+        assert.include(
+          (yield* rookery(url, "restore", file, "--replace", "--exact")).output,
+          "raise max_locks_per_transaction"
+        )
       }))
       const { code, output } = yield* rookery((yield* start()).url, "restore", file, "--replace", "--exact")
       assert.strictEqual(code, 0, output)

@@ -101,7 +101,10 @@ it.live(
       assert.strictEqual(refused.code, 1)
       assert.isFalse(existsSync(join(DATA_DIR, "before-restore")))
       const [goBack, bringBack] = printed(refused.output)
-      assert.strictEqual(bringBack[2], `bring-back ${file} --deleted-after ${/a backup of (\S+),/.exec(refused.output)[1]}`)
+      assert.strictEqual(
+        bringBack[2],
+        `bring-back ${file} --deleted-after ${/a backup of (\S+),/.exec(refused.output)[1]}`
+      )
 
       const said = yield* type(goBack)
       assert.match(said, /replacing the database: \S+data has .* after the backup: 1 post and 0 accounts are lost/)

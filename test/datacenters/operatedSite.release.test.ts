@@ -228,7 +228,10 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
       const ofOther = { DATA_DIR: other, DATACENTER: "a", LINK_CREDENTIALS: join(other, "a/links.json") }
       const otherTopology = { TOPOLOGY: join(other, "topology.json") }
       writeFileSync(join(other, "b/cell.env"), `DATABASE_URL=${b.database.DATABASE_URL}\n`)
-      yield* site(["restore", backup, "--replace", "--exact"], 1, "backup of another site", { ...ofOther, ...otherTopology })
+      yield* site(["restore", backup, "--replace", "--exact"], 1, "backup of another site", {
+        ...ofOther,
+        ...otherTopology
+      })
       assert.lengthOf(yield* queryAt(a.database.DATABASE_URL!, "SELECT FROM posts WHERE text = 'too late'"), 1)
 
       yield* site(["restore", backup, "--replace", "--exact"], 0, "all cells agree")

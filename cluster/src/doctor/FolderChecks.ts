@@ -74,7 +74,7 @@ const examineEmbedded = async (dataDir: string, chosen: string): Promise<Finding
   const [stored, major] = [await PostgresBuild.storedMajor(home), Number.parseInt(build.version)]
   return stored === major ? ok(`${name}; not running`) : failure(
     `the data is from PostgreSQL ${stored}, and this Rookery has ${major}`,
-    'see "A new major version of Postgres" in docs/operations/backup.md'
+    'see "A new major version of Postgres" in docs/operations/postgres.md'
   )
 }
 

@@ -109,7 +109,9 @@ export const plan = async (
       throw refuse("the restore has failed, and the server is stopped. Correct what it says above, and run this again")
     })
   return {
-    checking: isInstalled && !(flags.replace && flags.exact) ? [{ text: "check that the server is empty", apply: requireEmpty }] : [],
+    checking: isInstalled && !(flags.replace && flags.exact)
+      ? [{ text: "check that the server is empty", apply: requireEmpty }]
+      : [],
     restoring: [
       ...isInstalled ? [Machine.command(machine, "systemctl", "stop", UNIT)] : [],
       ...await takeOverBackups(machine, settings["BACKUP_TO"] || BACKUPS),

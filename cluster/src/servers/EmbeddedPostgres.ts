@@ -220,7 +220,7 @@ const explainOtherVersion = (error: ServerError): ServerError => {
   return version === undefined ? error : new ServerError({
     server: NAME,
     reason:
-      `the data folder is from version ${version}. Make a backup with the Rookery that wrote it: see "A new major version of Postgres" in docs/operations/backup.md`
+      `the data folder is from version ${version}. Make a backup with the Rookery that wrote it: see "A new major version of Postgres" in docs/operations/postgres.md`
   })
 }
 

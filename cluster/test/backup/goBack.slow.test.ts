@@ -61,7 +61,10 @@ it.live("only both flags replace accounts, also in a damaged database", () =>
       for (const [replace, exact] of [[false, false], [true, false], [false, true]]) {
         const { message } = yield* Effect.flip(ask(replace, exact))
         assert.match(message, /3 days old.*undoes later deletions, blocks and changes of passwords/)
-        assert.include(message, "  rookery restore '/my backups/file' --replace --exact --identity /key --without-key\n")
+        assert.include(
+          message,
+          "  rookery restore '/my backups/file' --replace --exact --identity /key --without-key\n"
+        )
         assert.include(message, ` bring-back '/my backups/file' --deleted-after ${backup.createdAt} --identity /key\n`)
       }
       yield* ask(true, true)

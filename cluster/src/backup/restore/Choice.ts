@@ -61,7 +61,8 @@ export const requireMade = Effect.fnUntraced(function*(request: Request, backup:
   if ((yield* schemaOf) === undefined) {
     if (replace) return
     return yield* new AdminError({
-      message: `the database is not empty: ${yield* ServerText.location} has the tables of another program. Choose an ` +
+      message:
+        `the database is not empty: ${yield* ServerText.location} has the tables of another program. Choose an ` +
         "empty database with DATA_DIR or DATABASE_URL, or add --replace to drop these tables"
     })
   }

@@ -88,7 +88,8 @@ const makeSuspension =
     )
 
 /** Releases up to 0.5 log a deletion as an operator's suspension, with one of these reasons. */
-export const shownAction = `CASE WHEN l.action <> 'suspend' OR l.actor IS NOT NULL OR l.app_name IS NOT NULL THEN l.action
+export const shownAction =
+  `CASE WHEN l.action <> 'suspend' OR l.actor IS NOT NULL OR l.app_name IS NOT NULL THEN l.action
   WHEN l.reason = 'deleted by an operator' THEN 'delete_account'
   WHEN l.reason = 'deleted by its owner' THEN 'delete_own_account'
   WHEN starts_with(l.reason, 'deleted by the app ') THEN 'delete_app_account'
