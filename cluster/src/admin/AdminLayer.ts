@@ -8,6 +8,7 @@ import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Context, Effect, Latch, Layer, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { isatty } from "node:tty"
+import * as CopyMedia from "../backup/restore/CopyMedia.ts"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as MediaStorage from "../dependencies/MediaStorage.ts"
 import * as FolderAccess from "../local/FolderAccess.ts"
@@ -48,10 +49,14 @@ const prepareSchema = Effect.fnUntraced(function*({ isOurs }: Database.Database)
   else yield* requireSchema
 })
 
+const requireMatchingSettings = Effect.gen(function*() {
+  const configuration = yield* load
+  yield* checkShardCount(configuration.shardsPerGroup)
+  yield* CopyMedia.requireOwn(yield* Database.findMedia(configuration))
+})
+
 const layerDatabase = (options: { readonly mustExist: boolean }) =>
-  Layer.effectDiscard(Effect.flatMap(load, ({ shardsPerGroup }) => checkShardCount(shardsPerGroup))).pipe(
-    Layer.provideMerge(layerPool(options.mustExist, prepareSchema))
-  )
+  Layer.provideMerge(Layer.effectDiscard(requireMatchingSettings), layerPool(options.mustExist, prepareSchema))
 
 // These two load about 200 modules, which not every command needs.
 export const layerPostgres = Layer.unwrap(

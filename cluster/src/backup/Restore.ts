@@ -1,6 +1,7 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C changes no rows. */
 import * as Load from "@rookery/config/Load"
 import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Copy from "@rookery/store/backup/Copy"
 import { hasData, load } from "@rookery/store/backup/Load"
 import { holdOverduePosts } from "@rookery/store/backup/Restored"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
@@ -125,6 +126,8 @@ const hintsAtLocks = (error: unknown): boolean =>
 interface Options {
   /** Allows a database with data. A command asks the operator for that (restore/Choice.ts). */
   readonly replace: boolean
+  /** Makes the server a copy, with the media store of this name (restore/CopyMedia.ts). */
+  readonly asCopyIn?: string | undefined
   readonly onStep: OnStep
 }
 
@@ -133,7 +136,7 @@ interface Options {
  * not Rookery's.
  */
 export const restore = Effect.fnUntraced(
-  function*({ header, path, source }: Checked, { onStep, replace }: Options) {
+  function*({ header, path, source }: Checked, { asCopyIn, onStep, replace }: Options) {
     yield* requireRights
     if (!replace && (yield* hasData)) {
       return yield* new AdminError({ message: `the database is not empty: ${yield* ServerText.describe}` })
@@ -150,6 +153,7 @@ export const restore = Effect.fnUntraced(
     )
     const leftOut = yield* Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share)))
     if (replace) yield* holdOverduePosts
+    if (asCopyIn !== undefined) yield* Copy.mark(asCopyIn)
     return { leftOut }
   },
   Effect.scoped,

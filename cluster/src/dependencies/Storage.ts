@@ -17,6 +17,7 @@ import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
+import * as CopyMedia from "../backup/restore/CopyMedia.ts"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
 import { awaitPostgres } from "./AwaitPostgres.ts"
 import * as BusOutages from "./BusOutages.ts"
@@ -69,7 +70,7 @@ export const layerPostgres = (options: Options) => {
   })
   const check = Layer.effectDiscard(Effect.andThen(
     awaitPostgres(options.postgresUrl, options.retryPolicy, options.processName),
-    Effect.all([requireSchema, checkShardCount(options.shardsPerGroup), Moved.repair], { discard: true })
+    Effect.all([requireSchema, checkShardCount(options.shardsPerGroup), CopyMedia.requireOwn(options.media), Moved.repair], { discard: true })
   ))
   const watch = (probe: client.WatchedPool["probe"]) =>
     DependencyWatch.layer({

@@ -1,6 +1,7 @@
 /** Finds that the last backup has failed, is old, or would be lost with the machine. */
 import type { Configuration } from "@rookery/config/Load"
 import * as Problems from "@rookery/domain/health/Problems"
+import * as Copy from "@rookery/store/backup/Copy"
 import * as LastBackup from "@rookery/store/backup/LastBackup"
 import { Effect } from "effect"
 import { DAY_MS } from "../backup/scheduled/Due.ts"
@@ -21,7 +22,7 @@ export const make = (configuration: Configuration, isServer: boolean, warnsAtOnc
   const days = configuration.backupWarnDays ?? (isScheduled ? 2 : 8)
   // Another Postgres may have tools of its own, which are not seen from here.
   const needsOne = isScheduled || Derive.disks(configuration).databaseFolder !== undefined
-  const run = Effect.map(
+  const find = Effect.map(
     LastBackup.status,
     ({ failure, localAt, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
       if (failure !== null) return [Problems.make("backup-failed", { reason: failure })]
@@ -38,5 +39,6 @@ export const make = (configuration: Configuration, isServer: boolean, warnsAtOnc
       return needsOne ? [{ ...Problems.make("backup-none", {}), isTentative }] : []
     }
   )
+  const run = Effect.flatMap(Copy.isCopy, (isCopy) => isCopy ? Effect.succeed([]) : find)
   return { name: LastBackup.checkName, title: "Backups", fine: "none has failed or is overdue", needs: "database", run }
 }

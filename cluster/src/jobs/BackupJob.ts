@@ -4,6 +4,7 @@
  */
 import type { Configuration } from "@rookery/config/Load"
 import * as Jobs from "@rookery/observe/Jobs"
+import * as Copy from "@rookery/store/backup/Copy"
 import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import { Clock, Effect, Layer } from "effect"
 import { dirname, join } from "node:path"
@@ -60,6 +61,7 @@ const roundOf = (started: Configuration, databaseUrl: string) => {
   let isFirst = true
   let listedAt = -Infinity
   return Effect.gen(function*() {
+    if (yield* Copy.isCopy) return Jobs.after(LIST_MS)
     const configuration = yield* KnownCells.refresh(started)
     const destination = yield* Destinations.ofSettings(configuration)
     if (performance.now() - listedAt >= LIST_MS) {

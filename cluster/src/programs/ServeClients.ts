@@ -3,6 +3,7 @@ import * as Processor from "@rookery/front/features/media/pictures/Processor"
 import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import * as Front from "@rookery/front/Front"
 import type { FrontSettings } from "@rookery/front/Settings"
+import * as Copy from "@rookery/store/backup/Copy"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import { Effect, Stream } from "effect"
@@ -34,7 +35,8 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
     // All that a front stores is an upload, and so stops at the reserve.
     const folder = own.disks?.mediaFolder
     const objects = folder === undefined ? yield* MediaStore : MediaStoreFolder.make(folder, own.disks)
-    const serve = Front.serve({ ...yield* withFfmpeg(own), freesUploads: true }, others, endedProcesses, web, levels)
+    const front = { ...yield* withFfmpeg(own), freesUploads: true, isCopy: yield* Copy.isCopy }
+    const serve = Front.serve(front, others, endedProcesses, web, levels)
     return yield* Effect.provideService(serve, MediaStore, objects)
   }).pipe(
     Effect.catchTag(

@@ -83,6 +83,8 @@ export interface FrontSettings extends Addresses {
    * the owner's takes its place: read it for each use.
    */
   readonly mail?: MailSettings | undefined
+  /** A copy of another server sends no mail and no push messages, since its members are those of the original. */
+  readonly isCopy?: boolean
   /**
    * Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set.
    */

@@ -3,6 +3,7 @@ import { backups } from "@rookery/config/BackupSettings"
 import { similarKey } from "@rookery/config/JsonFile"
 import type { Configuration } from "@rookery/config/Load"
 import * as Contents from "@rookery/store/backup/Contents"
+import * as Copy from "@rookery/store/backup/Copy"
 import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
@@ -39,6 +40,12 @@ export const requireIntendedKey = Effect.fnUntraced(function*(configuration: Con
       `"rookery backups now --unencrypted" once to go on without`
   })
 })
+
+/** BACKUP_TO of a copy may be the original's, where a restore could take the copy's backup for the newest. */
+export const requireNoCopy = Effect.flatMap(Copy.isCopy, (isCopy) =>
+  !isCopy ? Effect.void : new AdminError({
+    message: 'this server is a copy of another, and makes no nightly backups. Use "rookery backup FILE"'
+  }))
 
 /** Whether all earlier backups have vanished from the destination, as when the disk is not mounted. */
 export const areEarlierGone = Effect.fnUntraced(function*(destination: Destination, configuration: Configuration) {

@@ -8,6 +8,7 @@ import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as adminLayer from "../../admin/AdminLayer.ts"
+import { findMedia } from "../../admin/Database.ts"
 import * as BackupOwner from "../../admin/datacenters/BackupOwner.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
@@ -20,6 +21,7 @@ import * as MediaScan from "../../backup/media/MediaScan.ts"
 import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
 import * as Choice from "../../backup/restore/Choice.ts"
+import * as CopyMedia from "../../backup/restore/CopyMedia.ts"
 import * as Replaced from "../../backup/restore/Replaced.ts"
 import * as ServerText from "../../backup/restore/ServerText.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
@@ -116,6 +118,7 @@ interface RestoreOptions {
   readonly replace: boolean
   readonly withoutKey: boolean
   readonly exact: boolean
+  readonly asCopy: boolean
   readonly identity: string | undefined
   /** Whether the command has picked the backup from a folder or a bucket. */
   readonly isChosen: boolean
@@ -125,6 +128,11 @@ interface RestoreOptions {
 const restoreChecked = Effect.fnUntraced(
   function*(checked: Restore.Checked, { isChosen, ...flags }: RestoreOptions, onRestored: () => void) {
     const { replace, withoutKey } = flags
+    if (flags.asCopy && checked.owner !== undefined) {
+      return yield* new AdminError({
+        message: "--as-copy takes no backup of one of several datacenters or cells, since the copy would join the others"
+      })
+    }
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
     const missing = yield* Restore.requireKeys(checked, withoutKey)
     yield* Effect.gen(function*() {
@@ -133,10 +141,11 @@ const restoreChecked = Effect.fnUntraced(
       const { header: { createdAt }, path } = checked
       const command = `${(yield* ServerText.command).rookery} restore`
       yield* Choice.requireMade({ command, address: path, flags }, { path, createdAt })
+      const asCopyIn = flags.asCopy ? yield* CopyMedia.claim(yield* findMedia(yield* load)) : undefined
       const saved = yield* Replaced.save(checked)
       const { leftOut } = yield* Replaced.withUndoFile(
         saved?.file,
-        withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
+        withSteps((onStep) => Restore.restore(checked, { asCopyIn, replace, onStep }))
       )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
@@ -194,6 +203,7 @@ export const restore = Command.make(
     identity,
     replace: toggle("replace", "replace a database that is not empty. If it has accounts, add --exact"),
     exact,
+    asCopy: toggle("as-copy", "for a staging server: it sends no mail or push, and leaves the original alone"),
     check: toggle("check", "only check the file; change nothing"),
     withoutKey,
     acceptLostMedia,
@@ -204,7 +214,8 @@ export const restore = Command.make(
       const { checked, isChosen } = yield* findAndCheck(file, flags.identity)
       if (check) return
       const options = { ...flags, isChosen }
-      const files = checked.header.cell?.files ?? []
+      // These settings may lead to the database of the original.
+      const files = flags.asCopy ? [] : checked.header.cell?.files ?? []
       yield* files.length === 0
         ? restoreChecked(checked, options, () => {})
         : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))

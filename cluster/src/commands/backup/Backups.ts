@@ -35,6 +35,7 @@ const now = Command.make(
     const destination = yield* Destinations.ofSettings(configuration)
     const written = yield* Effect.gen(function*() {
       yield* requireSchema
+      yield* Safeguards.requireNoCopy
       yield* ScheduledBackups.takeLock
       if (ifDue && !(yield* Due.isDueOrMissing(destination, configuration))) return undefined
       yield* Safeguards.requirePersistent(destination)

@@ -109,7 +109,7 @@ export const start = (
         return PostLength.inForce(configured, options())
       },
       get mail() {
-        return configured.mail ?? mail.current()
+        return configured.isCopy === true ? undefined : configured.mail ?? mail.current()
       },
       get title() {
         return current("title")

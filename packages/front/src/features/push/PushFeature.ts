@@ -34,7 +34,7 @@ export const make = (
     const { settings } = deps
     const needs = {
       ...deps,
-      client: GuardedClient.make(settings.outgoing, limits),
+      client: GuardedClient.make(settings.isCopy === true ? { standIn: () => undefined } : settings.outgoing, limits),
       makeRequest: PushRequest.make(() => contactOf(settings), (to) => UnsubscribeUrl.of(to, settings)),
       notifications: yield* NotificationStore,
       push: yield* PushStore,

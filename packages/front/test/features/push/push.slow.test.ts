@@ -285,3 +285,14 @@ it.live("datacenters agree on a key, and push what happened in another one", () 
       })
       assert.strictEqual(`${signerOf(message!.headers).key}=`, (yield* keys)[0])
     }), settings))
+
+it.live("a copy of another server sends no push message", () =>
+  withFronts(1, ([client]) =>
+    Effect.gen(function*() {
+      const { drained, subscribe } = yield* startService(client)
+      const [ann, bob] = [yield* join(client, "ann"), yield* join(client, "bob")]
+      yield* subscribe(ann, "ann", "mention")
+      yield* client.post(bob, "@ann hello")
+      assert.lengthOf(yield* client.ok("GET", "/api/v1/notifications", { token: ann.token }), 1)
+      assert.isEmpty(yield* drained)
+    }), { settings: { ...settings, isCopy: true } }))
