@@ -1,5 +1,6 @@
 /** Makes a scheduled backup, and then deletes the oldest backups. */
 import type { Configuration } from "@rookery/config/Load"
+import * as Disk from "@rookery/observe/Disk"
 import * as dump from "@rookery/store/backup/Dump"
 import * as LastBackup from "@rookery/store/backup/LastBackup"
 import * as MediaRecords from "@rookery/store/backup/MediaRecords"
@@ -16,6 +17,7 @@ import * as PoolPruning from "../pool/PoolPruning.ts"
 import * as Cells from "../site/Cells.ts"
 import type { Destination } from "./Destination.ts"
 import * as Due from "./Due.ts"
+import * as FolderDestination from "./FolderDestination.ts"
 import * as Lineage from "./Lineage.ts"
 import * as Local from "./Local.ts"
 import * as Machine from "./Machine.ts"
@@ -94,12 +96,9 @@ const store = Effect.fnUntraced(
   }
 )
 
-/**
- * The caller must hold the lock of `ScheduledBackups`. A failure leaves all earlier backups intact. `problems` in the
- * result lists the errors in deleting old files, which do not affect the new backup.
- */
-export const run = Effect.fnUntraced(
-  function*(destination: Destination, configuration: Configuration, options: Options) {
+/** `roomBytes` is given on a full disk, and is the part of the reserve that the backup may use. */
+const attempt = Effect.fnUntraced(
+  function*(destination: Destination, configuration: Configuration, options: Options, roomBytes?: number) {
     const problems: Array<string> = []
     const collectingProblems = <E, R>(removal: Effect.Effect<unknown, E | AdminError, R>) =>
       Effect.catchIf(
@@ -138,6 +137,15 @@ export const run = Effect.fnUntraced(
     if (own.some(({ isStored }) => !isStored)) {
       yield* collectingProblems(PoolPruning.afterInterruption(destination, deletableNames))
     }
+    const keepNewest = Effect.fnUntraced(function*(backups: ReadonlyArray<Retention.Own>, backupKeep: number) {
+      const held = yield* MediaRecords.heldBackups(Retention.HOLD_DAYS)
+      for (const old of Retention.surplus(backups, held, { backupKeep, backupMediaPool: plan.hasPool })) {
+        yield* collectingProblems(Effect.andThen(remove(destination, old.name), forget(old.name)))
+      }
+      yield* collectingProblems(PoolPruning.afterSuccess(destination, deletableNames))
+    })
+    const verified = deletable.filter(({ state }) => state !== "unchecked")
+    if (roomBytes !== undefined && verified.length > 0) yield* keepNewest(verified, 1)
     const cleanUp = Effect.all([abort(destination, name), remove(destination, name)]).pipe(
       Effect.interruptible,
       Effect.timeout(CLEAN_UP_LIMIT),
@@ -161,11 +169,32 @@ export const run = Effect.fnUntraced(
 
     const state = written.missing === 0 ? "complete" : "incomplete"
     const all = [{ ...Names.parse(name)!, size: written.size, state, isExtra } as const, ...deletable]
-    const held = yield* MediaRecords.heldBackups(Retention.HOLD_DAYS)
-    for (const old of Retention.surplus(all, held, { ...configuration, backupMediaPool: plan.hasPool })) {
-      yield* collectingProblems(Effect.andThen(remove(destination, old.name), forget(old.name)))
-    }
-    yield* collectingProblems(PoolPruning.afterSuccess(destination, deletableNames))
+    // A backup that is too large for the reserve keeps its predecessor, whose space the next backup will need.
+    const isEnough = roomBytes !== undefined && written.size < roomBytes / 2
+    yield* keepNewest(all, isEnough ? 1 : configuration.backupKeep)
     return { ...written, problems }
   }
 )
+
+/**
+ * The links of old local backups keep deleted media on the disk, and only a new backup releases them. So on a full disk,
+ * a local backup takes the place of all but the newest, and may use half of the reserve.
+ */
+const attemptOnFullDisk = Effect.fnUntraced(
+  function*({ address }: Destination, configuration: Configuration, options: Options) {
+    const roomBytes = (yield* Disk.spaceOf(address, configuration)).reserveBytes / 2
+    const destination = FolderDestination.make(address, { diskReserveMegabytes: roomBytes / Disk.megabyte })
+    return yield* attempt(destination, configuration, options, roomBytes)
+  }
+)
+
+/**
+ * The caller must hold the lock of `ScheduledBackups`. A failure leaves the newest backup intact, and in BACKUP_TO all
+ * of them. `problems` in the result lists the errors in deleting old files, which do not affect the new backup.
+ */
+export const run = (destination: Destination, configuration: Configuration, options: Options) =>
+  Effect.catchIf(
+    attempt(destination, configuration, options),
+    (error) => Local.isOn(configuration) && isOutOfSpace(error),
+    () => attemptOnFullDisk(destination, configuration, options)
+  )
