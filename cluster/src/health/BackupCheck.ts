@@ -20,13 +20,14 @@ export const make = (configuration: Configuration, isServer: boolean, warnsAtOnc
   const isScheduled = configuration.backupTo !== undefined
   // One night may fail, and a timer may be weekly.
   const days = configuration.backupWarnDays ?? (isScheduled ? 2 : 8)
-  // Another Postgres may have tools of its own, which are not seen from here.
-  const needsOne = isScheduled || Derive.disks(configuration).databaseFolder !== undefined
+  const isEmbedded = Derive.disks(configuration).databaseFolder !== undefined
   const find = Effect.map(
     LastBackup.status,
-    ({ failure, localAt, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
+    ({ failure, localAt, now, usedSince, wasScheduled, writtenAt }): ReadonlyArray<Problems.Problem> => {
       if (failure !== null) return [Problems.make("backup-failed", { reason: failure })]
       if (days === 0) return []
+      // Another Postgres may have tools of its own, which are not seen from here.
+      const needsOne = isScheduled || isEmbedded || wasScheduled
       const isUrgent = warnsAtOnce && needsOne && !isScheduled && writtenAt === null
       // A date far in the future proves no recent backup either.
       const isRecent = (at: number) => Math.abs(now - at) <= days * DAY_MS

@@ -1,11 +1,17 @@
 /** Backups go on when the server's circumstances change. */
 import { assert, it } from "@effect/vitest"
+import { load } from "@rookery/config/Load"
 import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
+import * as Restore from "../../src/backup/Restore.ts"
 import * as FolderDestination from "../../src/backup/scheduled/FolderDestination.ts"
+import * as Local from "../../src/backup/scheduled/Local.ts"
+import * as BackupCheck from "../../src/health/BackupCheck.ts"
+import * as CellFolder from "../../src/local/CellFolder.ts"
 import { makeServer } from "./Nights.ts"
 
 const LIMIT_MS = 200_000
+const DATABASE_URL = "postgres://db/rookery"
 
 it.live("at the disk's reserve, a local backup frees the space of deleted media, and a good backup stays", () =>
   Effect.gen(function*() {
@@ -29,4 +35,18 @@ it.live("at the disk's reserve, a local backup frees the space of deleted media,
     assert.deepStrictEqual(yield* server.backups, [address])
     assert.deepStrictEqual(yield* server.filesIn(address), server.files)
     assert.lengthOf(server.pooled(), 1)
+  }), LIMIT_MS)
+
+it.live("a server that moves to its own Postgres goes on with its local backups, or the doctor warns", () =>
+  Effect.gen(function*() {
+    const [server, moved] = [yield* makeServer({ BACKUP_LOCAL: "true" }), yield* makeServer({})]
+    const checked = yield* Restore.check((yield* server.night()).address, () => {})
+    yield* moved.provide(Restore.restore(checked, { replace: false, onStep: () => {} }))
+    const settingsIn = (DATA_DIR) => CellFolder.withEnvironment({ DATA_DIR, DATABASE_URL })(load)
+    assert.strictEqual(Local.addressOf(yield* settingsIn(server.folder)), server.destination.address)
+
+    const elsewhere = yield* settingsIn(moved.folder)
+    assert.isUndefined(Local.addressOf(elsewhere))
+    const problems = yield* moved.provide(BackupCheck.make(elsewhere, false, true).run)
+    assert.deepStrictEqual(problems.map(({ kind }) => kind), ["backup-none"])
   }), LIMIT_MS)

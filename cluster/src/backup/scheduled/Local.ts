@@ -1,5 +1,9 @@
-/** Local backups: without BACKUP_TO, the embedded database is backed up into the data folder. */
+/**
+ * Local backups: without BACKUP_TO, the embedded database is backed up into the data folder. A server that has made
+ * them goes on after it has moved to another Postgres.
+ */
 import type { Configuration } from "@rookery/config/Load"
+import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import * as Derive from "../../programs/Derive.ts"
 
@@ -7,7 +11,8 @@ export const folderIn = (dataDir: string): string => resolve(dataDir, "nightly-b
 
 export const isOn = (configuration: Configuration): boolean => {
   const { backupTo, backupWarnDays, backupLocal = backupWarnDays !== 0 } = configuration
-  return backupLocal && backupTo === undefined && Derive.disks(configuration).databaseFolder !== undefined
+  return backupLocal && backupTo === undefined &&
+    (Derive.disks(configuration).databaseFolder !== undefined || existsSync(folderIn(configuration.dataDir)))
 }
 
 /** Where the nightly backups go. Undefined if the server makes none. */

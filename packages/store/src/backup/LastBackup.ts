@@ -47,6 +47,8 @@ interface Status {
   readonly localAt: number | null
   /** Why the last scheduled backup failed. It is forgotten two days after the attempts have ended. */
   readonly failure: string | null
+  /** Whether the server, or the one that it was restored from, has made scheduled backups. */
+  readonly wasScheduled: boolean
 }
 
 /** The doctor also reads a database that is not migrated yet, and lacks `local_at`. */
@@ -61,7 +63,8 @@ export const status = Effect.flatMap(SqlClient.SqlClient, (sql) =>
         (SELECT extract(epoch FROM written_at) * 1000 FROM last_backup)::float8 AS "writtenAt",
         (SELECT extract(epoch FROM (to_jsonb(s) ->> 'local_at')::timestamptz) * 1000 FROM backup_schedule s)::float8
           AS "localAt",
-        (SELECT failure FROM backup_schedule WHERE abs(extract(epoch FROM now() - failed_at)) < 2 * 86400) AS failure`,
+        (SELECT failure FROM backup_schedule WHERE abs(extract(epoch FROM now() - failed_at)) < 2 * 86400) AS failure,
+        EXISTS (SELECT FROM scheduled_backups) AS "wasScheduled"`,
     ([row]) => row!
   ))
 
