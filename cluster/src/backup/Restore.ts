@@ -3,6 +3,7 @@ import * as Load from "@rookery/config/Load"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as Copy from "@rookery/store/backup/Copy"
 import { hasData, load } from "@rookery/store/backup/Load"
+import * as ReplacedMedia from "@rookery/store/backup/ReplacedMedia"
 import { holdOverduePosts } from "@rookery/store/backup/Restored"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
 import { requireRights } from "@rookery/store/db/ServerChecks"
@@ -18,6 +19,7 @@ import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
 import * as Keys from "../secrets/Keys.ts"
+import * as SavedRows from "../upgrade/SavedRows.ts"
 import * as BackupFile from "./BackupFile.ts"
 import { FILES_AT_ONCE, type MediaEntry } from "./media/MediaEntries.ts"
 import * as Preview from "./restore/Preview.ts"
@@ -151,7 +153,10 @@ export const restore = Effect.fnUntraced(
       }),
       Stream.filter((entry) => entry.kind === "rows")
     )
-    const leftOut = yield* Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share)))
+    const leftOut = yield* ReplacedMedia.expireAfter(
+      Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share))),
+      SavedRows.KEPT_DAYS
+    )
     if (replace) yield* holdOverduePosts
     if (asCopyIn !== undefined) yield* Copy.mark(asCopyIn)
     return { leftOut }
