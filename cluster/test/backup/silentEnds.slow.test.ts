@@ -3,6 +3,8 @@ import { assert, it } from "@effect/vitest"
 import { load } from "@rookery/config/Load"
 import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
+import { cpSync, mkdirSync, renameSync } from "node:fs"
+import { join } from "node:path"
 import * as Restore from "../../src/backup/Restore.ts"
 import * as FolderDestination from "../../src/backup/scheduled/FolderDestination.ts"
 import * as Local from "../../src/backup/scheduled/Local.ts"
@@ -49,4 +51,35 @@ it.live("a server that moves to its own Postgres goes on with its local backups,
     assert.isUndefined(Local.addressOf(elsewhere))
     const problems = yield* moved.provide(BackupCheck.make(elsewhere, false, true).run)
     assert.deepStrictEqual(problems.map(({ kind }) => kind), ["backup-none"])
+  }), LIMIT_MS)
+
+it.live.each([{}, { DATABASE_URL }])(
+  "a clone that differs only by a copied data folder deletes no backup of the original: %o",
+  (env) =>
+    Effect.gen(function*() {
+      const server = yield* makeServer({ BACKUP_KEEP: "1" })
+      const DATA_DIR = join(server.folder, "data")
+      const night = server.night({ env: { ...env, DATA_DIR } })
+      mkdirSync(DATA_DIR)
+      yield* night
+      const { address: original } = yield* night
+      assert.deepStrictEqual(yield* server.backups, [original])
+
+      renameSync(DATA_DIR, `${DATA_DIR}.original`)
+      cpSync(`${DATA_DIR}.original`, DATA_DIR, { recursive: true, preserveTimestamps: true })
+      yield* night
+      const { address: ofClone } = yield* night
+      assert.sameMembers(yield* server.backups, [original, ofClone])
+    }),
+  LIMIT_MS
+)
+
+it.live("a container that gets an empty data folder at each start stays the same server", () =>
+  Effect.gen(function*() {
+    const server = yield* makeServer({ BACKUP_KEEP: "1", DATABASE_URL })
+    for (const start of ["first", "second"]) {
+      mkdirSync(join(server.folder, start))
+      yield* server.night({ env: { DATA_DIR: join(server.folder, start) } })
+    }
+    assert.lengthOf(yield* server.backups, 1)
   }), LIMIT_MS)

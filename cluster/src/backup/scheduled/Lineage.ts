@@ -6,8 +6,9 @@
  *     CELL.SERVER.restored-from.SERVER.NUMBER
  *
  * A server that finds unknown backups under its own id was rolled back to a snapshot, or has a clone. The two cases look
- * the same, and both count as a restore. So does an embedded database that finds itself on another machine (Machine.ts).
+ * the same, and both count as a restore. So does a server that finds itself on another machine or in a copied folder.
  */
+import type { Configuration } from "@rookery/config/Load"
 import * as BackupServer from "@rookery/store/backup/BackupServer"
 import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import * as DeletionPause from "@rookery/store/clock/DeletionPause"
@@ -16,6 +17,7 @@ import { SqlClient } from "effect/sql"
 import { hash, randomBytes } from "node:crypto"
 import type { Destination } from "./Destination.ts"
 import { DAY_MS } from "./Due.ts"
+import * as Machine from "./Machine.ts"
 import * as Names from "./Names.ts"
 
 /** A restored server may delete the original server's backups once the original has made no backup for this long. */
@@ -123,10 +125,12 @@ const changeIdIfDiverged = Effect.fnUntraced(
   }
 )
 
-/** Takes a new id if the last backup was made on another machine, which may still be running. */
-export const changeIdIfMoved = Effect.fnUntraced(function*(fingerprints: ReadonlyArray<string>) {
+/** Takes a new id if the last backup was made on another machine or from another folder, which may still be in use. */
+export const changeIdIfMoved = Effect.fnUntraced(function*(configuration: Configuration) {
   const { newest } = yield* identify
-  if (!(yield* ScheduledBackups.noteMachine(fingerprints)) || newest === undefined) return
+  const fingerprints = yield* Machine.fingerprintsOf(configuration)
+  const isOtherMachine = fingerprints !== undefined && (yield* ScheduledBackups.noteMachine(fingerprints))
+  if (newest === undefined || !(isOtherMachine || (yield* Machine.isCopiedFolder(configuration.dataDir)))) return
   yield* BackupServer.write({
     server: newId(),
     restoredFrom: { server: newest.server, number: newest.number },
@@ -136,7 +140,8 @@ export const changeIdIfMoved = Effect.fnUntraced(function*(fingerprints: Readonl
     "warning: the last backup was made on another machine, or from another folder. That is normal after a move. " +
       `Otherwise this server is a clone. ${twoServersAdvice}`
   )
-}, (change) => SqlClient.SqlClient.use((sql) => sql.withTransaction(change)))
+}, (change, { dataDir }) =>
+  Effect.andThen(SqlClient.SqlClient.use((sql) => sql.withTransaction(change)), Machine.markFolder(dataDir)))
 
 /** Returns the server and number of the next backup, and as `own` the backups that this server may delete. */
 export const prepare = Effect.fnUntraced(

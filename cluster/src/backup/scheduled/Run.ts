@@ -20,7 +20,6 @@ import * as Due from "./Due.ts"
 import * as FolderDestination from "./FolderDestination.ts"
 import * as Lineage from "./Lineage.ts"
 import * as Local from "./Local.ts"
-import * as Machine from "./Machine.ts"
 import * as Names from "./Names.ts"
 import { isOutOfSpace } from "./OutOfSpace.ts"
 import * as Retention from "./Retention.ts"
@@ -110,8 +109,7 @@ const attempt = Effect.fnUntraced(
     const plan = yield* mediaPlanOf(destination, configuration)
     const files = yield* destination.list
     // A clone has a data folder of its own, and so shares no local backups.
-    const machine = Local.isOn(configuration) ? undefined : yield* Machine.fingerprintsOf(configuration)
-    if (machine !== undefined) yield* Lineage.changeIdIfMoved(machine)
+    if (!Local.isOn(configuration)) yield* Lineage.changeIdIfMoved(configuration)
     const { next, own } = yield* Lineage.prepare(destination, files, configuration.datacenter)
     const deletableNames = new Set(own.map((one) => one.name))
     const existing = Names.backupsIn(files)
