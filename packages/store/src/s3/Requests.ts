@@ -6,6 +6,7 @@ import type { IncomingMessage } from "node:http"
 import { isIP } from "node:net"
 import { StoreError } from "../StoreError.ts"
 import * as Credentials from "./Credentials.ts"
+import * as Dates from "./Dates.ts"
 
 interface Bucket {
   /** URL without the bucket and without a slash at the end, such as `https://s3.eu-central-1.amazonaws.com`. */
@@ -158,7 +159,7 @@ const sender = (settings: Settings) => {
   const clients = new WeakMap<Credentials.Credentials, Sdk.S3Client>()
   return async (sdk: typeof Sdk, name: Name, inputOf: (ended: AbortSignal) => object, abortSignal: AbortSignal) => {
     const current = await credentials.get()
-    const client = clients.get(current) ?? new sdk.S3Client(configOf(settings, current))
+    const client = clients.get(current) ?? Dates.ignoreIn(new sdk.S3Client(configOf(settings, current)))
     clients.set(current, client)
     const ended = new AbortController()
     try {

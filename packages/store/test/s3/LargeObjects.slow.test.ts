@@ -95,3 +95,19 @@ it.live("a list needs no IsTruncated", () =>
     const bare = (response) => Boolean(response.writeHead(200).end(xml))
     assert.deepStrictEqual(yield* roundTrip(/list-type/, bare, 1), { failure: undefined, matched: 1 })
   }).pipe(Effect.scoped))
+
+it.live("dates in another format fail no request", () =>
+  Effect.gen(function*() {
+    const withOddDates = (response) => {
+      for (const name of ["last-modified", "x-amz-abort-date", "x-amz-object-lock-retain-until-date"]) {
+        response.setHeader(name, "2027-01-08T02:00:00Z")
+      }
+      const end = response.end.bind(response)
+      const date = "<LastModified>Fri, 08 Jan 2027 02:00:00 GMT</LastModified>"
+      response.end = (body) => end(typeof body === "string" ? body.replace("<Contents>", `$&${date}`) : body)
+      return false
+    }
+    for (const pattern of [begin, /list-type/, /^GET \/safe\/a/]) {
+      assert.deepStrictEqual(yield* roundTrip(pattern, withOddDates, Infinity), { failure: undefined, matched: 1 })
+    }
+  }), 200_000)
