@@ -70,7 +70,12 @@ export const layerPostgres = (options: Options) => {
   })
   const check = Layer.effectDiscard(Effect.andThen(
     awaitPostgres(options.postgresUrl, options.retryPolicy, options.processName),
-    Effect.all([requireSchema, checkShardCount(options.shardsPerGroup), CopyMedia.requireOwn(options.media), Moved.repair], { discard: true })
+    Effect.all([
+      requireSchema,
+      checkShardCount(options.shardsPerGroup),
+      CopyMedia.requireOwn(options.media),
+      Moved.repair
+    ], { discard: true })
   ))
   const watch = (probe: client.WatchedPool["probe"]) =>
     DependencyWatch.layer({

@@ -15,43 +15,51 @@ import { makeServer } from "./Nights.ts"
 const LIMIT_MS = 200_000
 const DATABASE_URL = "postgres://db/rookery"
 
-it.live("at the disk's reserve, a local backup frees the space of deleted media, and a good backup stays", () =>
-  Effect.gen(function*() {
-    const server = yield* makeServer({ BACKUP_LOCAL: "true" })
-    const [deleted] = [yield* server.add(), yield* server.add()]
-    for (let night = 0; night < 3; night++) yield* server.night()
-    yield* server.remove(deleted)
-    const { freeBytes } = yield* Disk.spaceOf(server.folder, {})
-    const nightWith = (reserveBytes) => {
-      const diskReserveMegabytes = Math.round(reserveBytes / Disk.megabyte)
-      const destination = FolderDestination.make(server.destination.address, { diskReserveMegabytes })
-      return server.night({ destination, env: { DISK_RESERVE_MEGABYTES: `${diskReserveMegabytes}` } })
-    }
+it.live(
+  "at the disk's reserve, a local backup frees the space of deleted media, and a good backup stays",
+  () =>
+    Effect.gen(function*() {
+      const server = yield* makeServer({ BACKUP_LOCAL: "true" })
+      const [deleted] = [yield* server.add(), yield* server.add()]
+      for (let night = 0; night < 3; night++) yield* server.night()
+      yield* server.remove(deleted)
+      const { freeBytes } = yield* Disk.spaceOf(server.folder, {})
+      const nightWith = (reserveBytes) => {
+        const diskReserveMegabytes = Math.round(reserveBytes / Disk.megabyte)
+        const destination = FolderDestination.make(server.destination.address, { diskReserveMegabytes })
+        return server.night({ destination, env: { DISK_RESERVE_MEGABYTES: `${diskReserveMegabytes}` } })
+      }
 
-    const [newest] = yield* server.backups
-    assert.include((yield* Effect.flip(nightWith(3 * freeBytes))).message, "too full")
-    assert.deepStrictEqual(yield* server.backups, [newest])
-    assert.strictEqual((yield* server.filesIn(newest)).size, 2)
+      const [newest] = yield* server.backups
+      assert.include((yield* Effect.flip(nightWith(3 * freeBytes))).message, "too full")
+      assert.deepStrictEqual(yield* server.backups, [newest])
+      assert.strictEqual((yield* server.filesIn(newest)).size, 2)
 
-    const { address } = yield* nightWith(1.4 * freeBytes)
-    assert.deepStrictEqual(yield* server.backups, [address])
-    assert.deepStrictEqual(yield* server.filesIn(address), server.files)
-    assert.lengthOf(server.pooled(), 1)
-  }), LIMIT_MS)
+      const { address } = yield* nightWith(1.4 * freeBytes)
+      assert.deepStrictEqual(yield* server.backups, [address])
+      assert.deepStrictEqual(yield* server.filesIn(address), server.files)
+      assert.lengthOf(server.pooled(), 1)
+    }),
+  LIMIT_MS
+)
 
-it.live("a server that moves to its own Postgres goes on with its local backups, or the doctor warns", () =>
-  Effect.gen(function*() {
-    const [server, moved] = [yield* makeServer({ BACKUP_LOCAL: "true" }), yield* makeServer({})]
-    const checked = yield* Restore.check((yield* server.night()).address, () => {})
-    yield* moved.provide(Restore.restore(checked, { replace: false, onStep: () => {} }))
-    const settingsIn = (DATA_DIR) => CellFolder.withEnvironment({ DATA_DIR, DATABASE_URL })(load)
-    assert.strictEqual(Local.addressOf(yield* settingsIn(server.folder)), server.destination.address)
+it.live(
+  "a server that moves to its own Postgres goes on with its local backups, or the doctor warns",
+  () =>
+    Effect.gen(function*() {
+      const [server, moved] = [yield* makeServer({ BACKUP_LOCAL: "true" }), yield* makeServer({})]
+      const checked = yield* Restore.check((yield* server.night()).address, () => {})
+      yield* moved.provide(Restore.restore(checked, { replace: false, onStep: () => {} }))
+      const settingsIn = (DATA_DIR) => CellFolder.withEnvironment({ DATA_DIR, DATABASE_URL })(load)
+      assert.strictEqual(Local.addressOf(yield* settingsIn(server.folder)), server.destination.address)
 
-    const elsewhere = yield* settingsIn(moved.folder)
-    assert.isUndefined(Local.addressOf(elsewhere))
-    const problems = yield* moved.provide(BackupCheck.make(elsewhere, false, true).run)
-    assert.deepStrictEqual(problems.map(({ kind }) => kind), ["backup-none"])
-  }), LIMIT_MS)
+      const elsewhere = yield* settingsIn(moved.folder)
+      assert.isUndefined(Local.addressOf(elsewhere))
+      const problems = yield* moved.provide(BackupCheck.make(elsewhere, false, true).run)
+      assert.deepStrictEqual(problems.map(({ kind }) => kind), ["backup-none"])
+    }),
+  LIMIT_MS
+)
 
 it.live.each([{}, { DATABASE_URL }])(
   "a clone that differs only by a copied data folder deletes no backup of the original: %o",

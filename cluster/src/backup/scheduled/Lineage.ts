@@ -126,22 +126,25 @@ const changeIdIfDiverged = Effect.fnUntraced(
 )
 
 /** Takes a new id if the last backup was made on another machine or from another folder, which may still be in use. */
-export const changeIdIfMoved = Effect.fnUntraced(function*(configuration: Configuration) {
-  const { newest } = yield* identify
-  const fingerprints = yield* Machine.fingerprintsOf(configuration)
-  const isOtherMachine = fingerprints !== undefined && (yield* ScheduledBackups.noteMachine(fingerprints))
-  if (newest === undefined || !(isOtherMachine || (yield* Machine.isCopiedFolder(configuration.dataDir)))) return
-  yield* BackupServer.write({
-    server: newId(),
-    restoredFrom: { server: newest.server, number: newest.number },
-    partedAt: yield* Clock.currentTimeMillis
-  })
-  yield* Console.warn(
-    "warning: the last backup was made on another machine, or from another folder. That is normal after a move. " +
-      `Otherwise this server is a clone. ${twoServersAdvice}`
-  )
-}, (change, { dataDir }) =>
-  Effect.andThen(SqlClient.SqlClient.use((sql) => sql.withTransaction(change)), Machine.markFolder(dataDir)))
+export const changeIdIfMoved = Effect.fnUntraced(
+  function*(configuration: Configuration) {
+    const { newest } = yield* identify
+    const fingerprints = yield* Machine.fingerprintsOf(configuration)
+    const isOtherMachine = fingerprints !== undefined && (yield* ScheduledBackups.noteMachine(fingerprints))
+    if (newest === undefined || !(isOtherMachine || (yield* Machine.isCopiedFolder(configuration.dataDir)))) return
+    yield* BackupServer.write({
+      server: newId(),
+      restoredFrom: { server: newest.server, number: newest.number },
+      partedAt: yield* Clock.currentTimeMillis
+    })
+    yield* Console.warn(
+      "warning: the last backup was made on another machine, or from another folder. That is normal after a move. " +
+        `Otherwise this server is a clone. ${twoServersAdvice}`
+    )
+  },
+  (change, { dataDir }) =>
+    Effect.andThen(SqlClient.SqlClient.use((sql) => sql.withTransaction(change)), Machine.markFolder(dataDir))
+)
 
 /** Returns the server and number of the next backup, and as `own` the backups that this server may delete. */
 export const prepare = Effect.fnUntraced(

@@ -130,7 +130,8 @@ const restoreChecked = Effect.fnUntraced(
     const { replace, withoutKey } = flags
     if (flags.asCopy && checked.owner !== undefined) {
       return yield* new AdminError({
-        message: "--as-copy takes no backup of one of several datacenters or cells, since the copy would join the others"
+        message:
+          "--as-copy takes no backup of one of several datacenters or cells, since the copy would join the others"
       })
     }
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
