@@ -26,6 +26,7 @@ const loaders = {
   "backup": async () => (await import("./backup/Backup.ts")).backup,
   "backups": async () => (await import("./backup/Backups.ts")).command,
   "restore": async () => (await import("./backup/Backup.ts")).restore,
+  "bring-back": async () => (await import("./backup/BringBack.ts")).command,
   "recovered": async () => (await import("./backup/Backup.ts")).recovered,
   "site": async () => (await import("./backup/Site.ts")).command,
   "secrets": async () => (await import("./Secrets.ts")).command,

@@ -59,6 +59,7 @@ export const omissions = ({ paths }: Json, steps: ReadonlyArray<Step>): Readonly
     return names.length === 0 ? [] : [`${route} is never called with ${names.join(", ")}: ${where}`]
   })
   const read = byRoute.get("GET /api/v1/notifications")?.flatMap(({ answer }) => answer.body) ?? []
-  const unread = kinds.filter((kind) => !read.some(({ type }) => type === kind))
+  // Only `bring-back` makes this kind, and it does not work with cells.
+  const unread = kinds.filter((kind) => kind !== "account.return" && !read.some(({ type }) => type === kind))
   return [...unused, ...unread.map((kind) => `nobody reads a notification of the type ${kind}: ${where}`)]
 }

@@ -3,11 +3,10 @@
  * server's database, media and backups, nor any mail server, push service, webhook or identity provider.
  */
 import { type Configuration, load } from "@rookery/config/Load"
-import * as Disk from "@rookery/observe/Disk"
 import * as Contents from "@rookery/store/backup/Contents"
 import { storedShardCount } from "@rookery/store/db/Migrate"
 import { MediaStore } from "@rookery/store/media/MediaStore"
-import { Console, Deferred, Effect, identity, Schedule, Stream } from "effect"
+import { Console, Deferred, Effect, identity, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import { count, counted } from "../../admin/Figures.ts"
@@ -65,14 +64,6 @@ const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
   return { media, shardsPerGroup: yield* storedShardCount }
 }, (effect) => effect.pipe(AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: false })))
 
-/** Fails once free space falls to the reserve, since the live database may be on the same disk. */
-const failAtDiskReserve = (folder: string, { diskReserveMegabytes }: Configuration): Effect.Effect<never, AdminError> =>
-  Disk.requireRoom(folder, 0, { diskReserveMegabytes }).pipe(
-    Effect.repeat(Schedule.spaced("200 millis")),
-    Effect.mapError(({ message }) => new AdminError({ message: `${message}. Choose another disk with --in` })),
-    Effect.andThen(Effect.never)
-  )
-
 const requireAnswer = (url: string): Effect.Effect<void, AdminError> =>
   Effect.tryPromise({
     try: async (signal) => {
@@ -120,5 +111,5 @@ export const run = Effect.fnUntraced(function*(checked: Restore.Checked, { folde
     if (lack !== undefined && port !== undefined) yield* Console.warn(`warning: ${lack}`)
     yield* serve({ ...yield* load, ...inheritedSettings(live), shardsPerGroup }, port !== undefined)
     if (lack !== undefined) return yield* new AdminError({ message: lack })
-  }).pipe(CellFolder.withEnvironment(environment), Effect.raceFirst(failAtDiskReserve(dataDir, live)))
+  }).pipe(CellFolder.withEnvironment(environment), Effect.raceFirst(Scratch.failAtDiskReserve(dataDir, live)))
 }, Effect.scoped)

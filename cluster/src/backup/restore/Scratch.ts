@@ -1,5 +1,7 @@
 /** The temporary folder of a rehearsal. The folder has all data of a backup, and must not outlive the command (I22). */
+import type { Configuration } from "@rookery/config/Load"
 import * as Paths from "@rookery/config/Paths"
+import * as Disk from "@rookery/observe/Disk"
 import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Clock, Effect, Schedule } from "effect"
 import { existsSync } from "node:fs"
@@ -43,6 +45,17 @@ export const make = Effect.fnUntraced(function*(parent: string) {
   yield* Effect.forkScoped(Effect.repeat(Effect.ignore(touch, { log: "Warn" }), Schedule.spaced("1 minute")))
   return dataIn(folder)
 })
+
+/** Fails once free space falls to the reserve, since the live database may be on the same disk. */
+export const failAtDiskReserve = (
+  folder: string,
+  { diskReserveMegabytes }: Configuration
+): Effect.Effect<never, AdminError> =>
+  Disk.requireRoom(folder, 0, { diskReserveMegabytes }).pipe(
+    Effect.repeat(Schedule.spaced("200 millis")),
+    Effect.mapError(({ message }) => new AdminError({ message: `${message}. Choose another disk with --in` })),
+    Effect.andThen(Effect.never)
+  )
 
 /** Deletes what a killed rehearsal has left. */
 export const removeAbandoned = Effect.fnUntraced(function*(parent: string) {

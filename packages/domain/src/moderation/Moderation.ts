@@ -29,6 +29,7 @@ export const actions = [
   "freeze",
   "unfreeze",
   ...accountDeletions,
+  "bring_back",
   "change_role",
   "rename_account",
   "approve_appeal",

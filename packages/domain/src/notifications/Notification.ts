@@ -44,7 +44,8 @@ export const descriptions = {
   "appeal.rejection": { number: 22, ...fromStaff, entity: "moderation_warning" },
   "sanction.lift": { number: 23, ...fromStaff, entity: "moderation_warning" },
   "role.change": { number: 24, ...fromStaff, entity: "role_change" },
-  "owned_group.deletion": { number: 25, ...fromStaff, entity: "deleted_group" }
+  "owned_group.deletion": { number: 25, ...fromStaff, entity: "deleted_group" },
+  "account.return": { number: 26, ...fromStaff, entity: "backup" }
 } as const satisfies Record<string, Description>
 
 export type NotificationKind = keyof typeof descriptions

@@ -63,6 +63,8 @@ export const sanctions: Texts["sanctions"] = {
     owner: "أصبحت مالكًا لهذا الخادم"
   },
   groupDeleted: (name: string) => `حُذفت مجموعتك ${name}`,
+  broughtBack: (day: string) =>
+    `استُعيد حسابك من نسخة احتياطية بتاريخ ${day}. تحقق من كلمة المرور ومن المحظورين ومن متابعيك`,
   appeals: { pending: "الطعن في انتظار القرار", approved: "قُبل الطعن", rejected: "رُفض الطعن" },
   title: "حالة الحساب",
   none: "لا توجد تحذيرات أو عقوبات",

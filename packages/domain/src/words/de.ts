@@ -66,6 +66,8 @@ export const sanctions: Texts["sanctions"] = {
     owner: "Du bist jetzt Inhaber dieses Servers"
   },
   groupDeleted: (name: string) => `Deine Gruppe ${name} wurde gelöscht`,
+  broughtBack: (day: string) =>
+    `Dein Konto wurde aus einer Sicherung vom ${day} zurückgeholt. Prüfe dein Passwort, deine Blockierungen und deine Follower`,
   appeals: {
     pending: "Der Einspruch wartet auf eine Entscheidung",
     approved: "Dem Einspruch wurde stattgegeben",

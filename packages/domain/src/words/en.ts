@@ -83,6 +83,8 @@ export const sanctions = {
     owner: "You are now an owner of this server"
   },
   groupDeleted: (name: string) => `Your group ${name} was deleted`,
+  broughtBack: (day: string) =>
+    `Your account was brought back from a backup of ${day}. Check your password, your blocks and your followers`,
   appeals: {
     pending: "The appeal is waiting for a decision",
     approved: "The appeal was approved",

@@ -66,6 +66,8 @@ export const sanctions: Texts["sanctions"] = {
     owner: "Ahora eres propietario de este servidor"
   },
   groupDeleted: (name: string) => `Se ha eliminado tu grupo ${name}`,
+  broughtBack: (day: string) =>
+    `Tu cuenta se ha recuperado de una copia de seguridad del ${day}. Revisa tu contraseña, tus bloqueos y tus seguidores`,
   appeals: {
     pending: "La apelación espera una decisión",
     approved: "La apelación fue aceptada",

@@ -66,6 +66,8 @@ export const sanctions: Texts["sanctions"] = {
     owner: "このサーバーのオーナーになりました"
   },
   groupDeleted: (name: string) => `あなたのグループ ${name} は削除されました`,
+  broughtBack: (day: string) =>
+    `あなたのアカウントは ${day} のバックアップから復元されました。パスワード、ブロック、フォロワーを確認してください`,
   appeals: {
     pending: "異議申し立ては審査中です",
     approved: "異議申し立てが認められました",

@@ -9,6 +9,7 @@ import { int8s, operation, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import * as InvitationErasure from "../erasure/InvitationErasure.ts"
 import * as PostErasure from "../erasure/PostErasure.ts"
+import { isGroup } from "../groups/GroupSql.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { remove, removeReposts } from "../posts/PostChanges.ts"
 import { StoreError } from "../StoreError.ts"
@@ -195,13 +196,24 @@ const requestKeys = (sql: SqlClient.SqlClient, id: AccountId): Step => {
   )
 }
 
+/** What others have decided about the account, and a group about its members. `bring-back` must not undo that. */
+const endedRelations: Readonly<Record<string, (sql: SqlClient.SqlClient, id: AccountId) => Statement.Fragment>> = {
+  blocks: (sql, id) =>
+    sql`SELECT account, target, 'block' FROM gone WHERE target = ${id} OR ${sql.literal(isGroup("gone.account"))}`,
+  follows: (sql) => sql`SELECT follower, followee, 'follow' FROM gone WHERE NOT active`
+}
+
 const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, table: string, index: Index): Step => {
   const [column, order = column, which = "true"] = index
+  const kept = endedRelations[table]?.(sql, id)
   return continuing((from) => sql`
-    DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
+    WITH gone AS (DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
       SELECT ctid FROM ${sql(table)} WHERE ${sql(column)} = ${id} AND ${sql.literal(which)} AND ${sql(order)} >= ${from}
       ORDER BY ${sql(order)} LIMIT ${rowsPerStep}
-    )) RETURNING ${sql(order)} AS position`)
+    )) RETURNING *)${
+      kept === undefined ? sql`` : sql`, kept AS (INSERT INTO ended_relations ${kept} ON CONFLICT DO NOTHING)`
+    }
+    SELECT ${sql(order)} AS position FROM gone`)
 }
 
 const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>

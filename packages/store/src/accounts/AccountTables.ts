@@ -1,5 +1,6 @@
 /** The tables of accounts and usernames. */
 import type { Tables } from "../catalog/Table.ts"
+import { hasRow } from "../db/Lookups.ts"
 
 export const accountTables: Tables = {
   accounts: {
@@ -20,12 +21,17 @@ export const accountTables: Tables = {
       { columns: "password_hash", move: "copied", download: "secret" },
       { columns: "admin:role role", move: "staysAsRole", download: "profile.json" }
     ],
+    returns: {
+      accounts: "id",
+      set: { no: "nextval(pg_get_serial_sequence('accounts', 'no'))", admin: "false", role: "NULL" }
+    },
     technical: "id no shard username_key disabled_at name_words remote gone gossip_version"
   },
   authors: {
     purpose: "The state of an account's Author actor: the fan-out mode and the counters.",
     bound: "perAccount",
     erasure: { deletedBy: "account" },
+    returns: { accounts: "account", set: { no: "(SELECT no FROM accounts WHERE id = r.account)", heading: "r.mode" } },
     technical: `account no version disabled mode heading override epoch edge_sequence followers statuses
       last_status_at followers_elsewhere following_elsewhere`
   },
@@ -33,6 +39,7 @@ export const accountTables: Tables = {
     purpose: "The state of a person's UserTimeline actor: the version and the number of follows.",
     bound: "perAccount",
     erasure: { deletedBy: "account" },
+    returns: { accounts: "account" },
     technical: "account follow_version following private_groups"
   },
   account_removals: {
@@ -48,6 +55,12 @@ export const accountTables: Tables = {
     erasure: { deletedBy: "account" },
     personal: [{ columns: "username redirects", move: "otherStep", download: "former_usernames.json" }],
     file: { name: "former_usernames.json", about: "your earlier usernames, and whether they lead to you" },
+    returns: {
+      accounts: "account",
+      where: `NOT ${hasRow("accounts", "username_key = r.username_key")}
+        AND NOT ${hasRow("former_usernames", "username_key = r.username_key")}
+        AND NOT ${hasRow("retired_usernames", "key = r.username_key AND account <> r.account")}`
+    },
     technical: "id account username_key"
   },
   retired_usernames: {

@@ -13,6 +13,11 @@ export const appTables: Tables = {
     bound: "forGood",
     erasure: { keptAs: "hashes of an app's ids" },
     personal: [{ columns: "external_id", move: "preventsMove", download: "belongsToApp" }],
+    returns: {
+      accounts: "account",
+      onConflict: `(app, id_hash) DO UPDATE
+        SET (external_id, account, deleted_account) = (excluded.external_id, excluded.account, NULL)`
+    },
     technical: "app id_hash account deleted_account"
   },
   app_messages: {
@@ -43,6 +48,7 @@ export const appTables: Tables = {
       "The likes, reposts, follows of feeds, blocks, mutes and profile pictures that an app's people took back, which no import restores.",
     bound: "forGood",
     erasure: { deletedBy: "account", inSteps: [["account"]] },
+    returns: { accounts: "account" },
     technical: "account kind key"
   }
 }

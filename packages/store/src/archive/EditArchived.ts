@@ -2,6 +2,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { int8s } from "../db/Statement.ts"
 import { edit } from "../posts/PostChanges.ts"
 import type { EditChange } from "../posts/PostTypes.ts"
 import type { ArchivedText } from "./Chunk.ts"
@@ -29,6 +30,16 @@ const unpack = (sql: SqlClient.SqlClient, id: PostId, version: number, { edits, 
         AS e (version integer, text text, spoiler text, sensitive boolean, media jsonb, at timestamptz, poll text[], parts jsonb)
       ON CONFLICT DO NOTHING`
   })
+
+/** Restores the archived ones among these posts. It leaves a post whose chunk is damaged without its text. */
+export const unpackAll = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) {
+  const read = (wanted: ReadonlyArray<bigint>) => sql<PostTextRow & { readonly id: PostId; readonly version: number }>`
+    SELECT p.id, p.version, p.text, p.spoiler, p.media, p.content, ${sql.literal(chunkColumn)} FROM posts p
+    WHERE p.id = ANY(${int8s(wanted)}) AND p.content = ${textLocations.archived}`
+  for (const [{ id, version }, packed] of yield* withArchivedTexts(sql, yield* read(ids), read)) {
+    yield* unpack(sql, id, version, packed ?? { text: "", spoiler: "", media: null, edits: [] })
+  }
+})
 
 /** Works like `edit` of PostChanges.ts, also for archived posts. */
 export const editAnywhere = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) => {

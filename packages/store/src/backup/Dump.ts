@@ -30,7 +30,7 @@ export interface Dump {
 }
 
 /** Reads an open cursor with one column, in batches. */
-const fetchAll = (sql: SqlClient.SqlClient, cursor: string) =>
+export const fetchAll = (sql: SqlClient.SqlClient, cursor: string) =>
   Stream.paginate(
     firstBatchRows,
     (wanted) =>

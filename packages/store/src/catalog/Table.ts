@@ -81,6 +81,25 @@ interface File {
   readonly select?: string
 }
 
+/**
+ * Which rows `rookery bring-back` copies from a backup (backup/bringBack/Copy.ts). A row returns with any account or post
+ * that it names in these columns, if all the others exist. SQL may read `returning_accounts` and `returning_posts`.
+ */
+export interface Return {
+  readonly accounts?: string
+  readonly posts?: string
+  /** In the backup: a condition for further rows, and one that all rows must meet. */
+  readonly also?: string
+  readonly only?: string
+  /** In the present database: a condition for the row `r`, and the table whose returned rows it needs. */
+  readonly where?: string
+  readonly after?: string
+  /** Values in place of the backup's. */
+  readonly set?: Readonly<Record<string, string>>
+  /** Follows `ON CONFLICT`, for the present row `t`. By default, that row stays. */
+  readonly onConflict?: string
+}
+
 export interface Table {
   /** Becomes the table's comment in schema.sql. */
   readonly purpose: string
@@ -98,6 +117,8 @@ export interface Table {
   /** A condition for the rows that a move copies, and technical columns that it copies too. */
   readonly moved?: { readonly where?: string; readonly also?: string }
   readonly file?: File
+  /** By default, only what a move copies returns. */
+  readonly returns?: Return
   /** All other columns: keys, bookkeeping, derived values, and the server's own content. */
   readonly technical: string
 }

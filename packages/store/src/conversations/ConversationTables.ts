@@ -1,5 +1,7 @@
 /** The tables of direct messages and muted threads. */
 import type { Tables } from "../catalog/Table.ts"
+import { hasRow } from "../db/Lookups.ts"
+import { namesOrIsBy } from "../posts/AudienceSql.ts"
 
 export const conversationTables: Tables = {
   conversations: {
@@ -7,12 +9,19 @@ export const conversationTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "account", inSteps: [["account", "thread"]] },
     personal: [{ columns: "thread people unread", move: "staysWithPosts", download: "aboutOthers" }],
+    returns: { accounts: "account" },
     technical: "id account last_post read_up_to"
   },
   conversation_posts: {
     purpose: "The messages of each conversation.",
     bound: "content",
     erasure: { erasedWith: "conversations" },
+    returns: {
+      posts: "post_id",
+      also: "conversation IN (SELECT id FROM conversations WHERE account IN (TABLE returning_accounts))",
+      after: "conversations",
+      where: hasRow("conversations v", `v.id = r.conversation AND ${namesOrIsBy("r.post_id", "v.account")}`)
+    },
     technical: "conversation post_id"
   },
   conversation_mutes: {

@@ -688,6 +688,14 @@ CREATE TABLE ended_groups (
 );
 ALTER TABLE ended_groups ADD CONSTRAINT ended_groups_pkey PRIMARY KEY (account);
 
+-- Blocks, ended follows and revoked quotes of what is deleted, which hold if it is brought back.
+CREATE TABLE ended_relations (
+  subject bigint NOT NULL,
+  target bigint NOT NULL,
+  kind text NOT NULL
+);
+ALTER TABLE ended_relations ADD CONSTRAINT ended_relations_pkey PRIMARY KEY (subject, target, kind);
+
 -- The accounts that a profile features.
 CREATE TABLE endorsements (
   account bigint NOT NULL,

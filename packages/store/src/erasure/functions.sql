@@ -7,8 +7,9 @@ END $$;
 CREATE TRIGGER erasure_queued AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
   WHEN (old.deleted_at IS NULL AND new.deleted_at IS NOT NULL) EXECUTE FUNCTION erasure_queued();
 
--- The parts that a tombstone keeps. They are ids and times. Any other part, also of a later version, is content.
+-- The parts that a tombstone keeps. They are ids, times, and who may reply and quote.
+-- Any other part, also of a later version, is content.
 CREATE FUNCTION lasting_parts(parts jsonb) RETURNS jsonb LANGUAGE sql IMMUTABLE AS $$
-  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(ARRAY['createdAt', 'group', 'hiddenReplies']) key
+  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(ARRAY['createdAt', 'group', 'hiddenReplies', 'quotePolicy', 'replyPolicy']) key
   WHERE parts -> key IS NOT NULL
 $$;

@@ -1,11 +1,17 @@
 /** The tables of groups. */
 import type { Tables } from "../catalog/Table.ts"
+import { hasRow } from "../db/Lookups.ts"
 
 export const groupTables: Tables = {
   groups: {
     purpose: "The settings of a group. A group is an account, with members in follows and bans in blocks.",
     bound: "perAccount",
     erasure: { erasedWith: "accounts" },
+    returns: {
+      accounts: "account",
+      onConflict: `(account) DO UPDATE
+        SET (joining, rules, pins, posting) = (excluded.joining, excluded.rules, excluded.pins, excluded.posting)`
+    },
     technical: "account private joining rules pins posting"
   },
   group_roles: {
@@ -24,6 +30,13 @@ export const groupTables: Tables = {
         LEFT JOIN group_markers m ON m.group_id = g.account AND m.account = $1
         WHERE f.follower = $1 AND f.active`
     },
+
+    // Somebody else may lead a group that still exists.
+    returns: {
+      accounts: "group_id",
+      where: hasRow("follows", "follower = r.account AND followee = r.group_id AND active"),
+      after: "follows"
+    },
     technical: "account former_role"
   },
   group_removals: {
@@ -31,6 +44,7 @@ export const groupTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "account", inSteps: [["account"]] },
     personal: [{ columns: "group_id removed_at", move: "otherStep", download: "staffOnly" }],
+    returns: { accounts: "group_id account" },
     technical: "account"
   },
   group_invitations: {
@@ -88,6 +102,7 @@ export const groupTables: Tables = {
     purpose: "Each marking of a group's post as important.",
     bound: "expiry",
     erasure: "onlyIds",
+    returns: { accounts: "group_id" },
     technical: "id group_id post_id author marked_by ended created_at"
   },
   acknowledgements: {

@@ -17,18 +17,21 @@ export const linkTables: Tables = {
   card_pictures: {
     purpose: "The posts that use each picture of a link preview.",
     bound: "content",
+    returns: { posts: "post_id" },
     technical: "picture post_id"
   },
   post_links: {
     purpose: "Posts by link, for trends and link timelines.",
     bound: "content",
     erasure: { erasedWith: "posts" },
+    returns: { posts: "post_id" },
     technical: "post_id author link host"
   },
   attributions: {
     purpose: "The domains that may name an account as an author, copied from the profile.",
     bound: "perAccount",
     erasure: { deletedBy: "account" },
+    returns: { accounts: "account" },
     technical: "account domains"
   }
 }

@@ -1,5 +1,7 @@
 /** The tables of lists. */
 import type { Tables } from "../catalog/Table.ts"
+import { hasRow } from "../db/Lookups.ts"
+import { blockedText } from "../relations/RelationRules.ts"
 
 export const listTables: Tables = {
   lists: {
@@ -14,6 +16,12 @@ export const listTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "owner", inSteps: [["account", "owner"]] },
     personal: [{ columns: "account", move: "otherStep", download: "lists.csv" }],
+    returns: {
+      accounts: "owner account",
+      after: "follows",
+      where: `${hasRow("lists", "id = r.list")} AND NOT ${blockedText("r.owner", "r.account")}`,
+      set: { exclusive: "(SELECT exclusive FROM lists WHERE id = r.list)" }
+    },
     technical: "list account_no owner exclusive id"
   }
 }

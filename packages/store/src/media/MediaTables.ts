@@ -23,6 +23,15 @@ export const mediaTables: Tables = {
         FROM media WHERE account = $1 AND purpose = ${purposes.post} AND state = ${states.stored}
           AND post_id IS NULL AND expires_at > now()`
     },
+    returns: {
+      posts: "post_id",
+      also: `id IN (SELECT picture FROM card_pictures WHERE post_id IN (TABLE returning_posts)
+        UNION ALL SELECT m.id FROM media m JOIN accounts a ON a.id = m.account AND m.objects && ARRAY[a.avatar, a.header]
+        WHERE a.id IN (TABLE returning_accounts))`,
+      only: `state = ${states.stored}`,
+      onConflict: `(id) DO UPDATE SET (state, post_id, expires_at, group_id, open_until)
+        = (excluded.state, excluded.post_id, excluded.expires_at, excluded.group_id, excluded.open_until)`
+    },
     technical: "id account purpose state post_id expires_at failure group_id bytes open_until"
   },
   media_conversions: {

@@ -111,9 +111,11 @@ const hideDeleted = (
     SELECT ${by}::bigint, ${action}, id, ${storable(reason)},
       CASE WHEN ${action === "delete_account" || action === "delete_group"} THEN username ELSE '' END
     FROM changed
-    WHERE NOT EXISTS (SELECT FROM moderation_log WHERE account = ${account} AND action = ANY(${
-      texts(accountDeletions)
-    }))
+    WHERE coalesce((
+      SELECT action = 'bring_back' FROM moderation_log
+      WHERE account = ${account} AND action = ANY(${
+        texts([...accountDeletions, "bring_back"])
+      }) ORDER BY id DESC LIMIT 1), true)
   )
   INSERT INTO outbox (owner, kind, payload, claimed_until) SELECT id, ${taskKinds.Account}, '{}', clock_timestamp() FROM changed`
 

@@ -85,6 +85,7 @@ export const moderationTables: Tables = {
       { columns: "kind:action text posts rules created_at ends_at", move: "otherStep", download: "sanctions.json" },
       { columns: "actor report", move: "otherStep", download: "staffOnly" }
     ],
+    returns: { accounts: "account" },
     technical: "id account notify mail lifted_at batch app"
   },
   appeals: {
@@ -97,12 +98,14 @@ export const moderationTables: Tables = {
       move: "staysAsRecord",
       download: "sanctions.json"
     }],
+    returns: { also: "sanction IN (SELECT id FROM sanctions WHERE account IN (TABLE returning_accounts))" },
     technical: "sanction decided_by"
   },
   restrictions: {
     purpose: "The sanctions in force for each account, derived by triggers.",
     bound: "perAccount",
     erasure: { erasedWith: "sanctions" },
+    returns: { accounts: "account" },
     technical: "account sensitized limited frozen suspended_at review_at"
   },
   account_roles: {

@@ -71,3 +71,7 @@ export const isInAudience = (
     ELSE ${post}.author = ${account}
       OR ${hasRow("post_mentions named", `named.account = ${account} AND named.post_id = ${post}.id`)}
       OR (${isFollowersOnly(post)} AND ${follows(account, `${post}.author`)}) END)`
+
+/** The post with this id is by the account, or mentions it now. */
+export const namesOrIsBy = (post: string, account: string): string => `EXISTS (SELECT FROM post_by_id(${post}) p
+  WHERE p.author = ${account} OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${account}::text)))`

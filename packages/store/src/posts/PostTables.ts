@@ -1,5 +1,7 @@
 /** The tables of posts, and of what people do with them. */
 import type { Tables } from "../catalog/Table.ts"
+import { hasRow } from "../db/Lookups.ts"
+import { namesOrIsBy } from "./AudienceSql.ts"
 
 export const postTables: Tables = {
   posts: {
@@ -12,6 +14,15 @@ export const postTables: Tables = {
       move: "staysWithPosts",
       download: "posts.json"
     }],
+
+    // The tombstone gets its content back, and the narrower of the two visibilities.
+    returns: {
+      posts: "id",
+      onConflict: `(id) DO UPDATE SET deleted_at = NULL, visibility = greatest(t.visibility, excluded.visibility),
+        parts = coalesce(excluded.parts || coalesce(lasting_parts(t.parts), '{}'), lasting_parts(t.parts)),
+        (author_no, text, spoiler, media, mentions, language, app, content) = (excluded.author_no, excluded.text,
+          excluded.spoiler, excluded.media, excluded.mentions, excluded.language, excluded.app, excluded.content)`
+    },
     technical: "id author author_no version reply_to_author deleted_at conversation arrived content"
   },
   post_edits: {
@@ -23,6 +34,7 @@ export const postTables: Tables = {
       move: "staysWithPosts",
       download: "posts.json"
     }],
+    returns: { posts: "post_id" },
     technical: "post_id version"
   },
   post_counts: {
@@ -37,12 +49,14 @@ export const postTables: Tables = {
     purpose: "Posts by mentioned person.",
     bound: "content",
     erasure: { deletedBy: "account", inSteps: [["account", "post_id"]] },
+    returns: { accounts: "account", posts: "post_id", where: namesOrIsBy("r.post_id", "r.account") },
     technical: "account post_id"
   },
   private_mentions: {
     purpose: "Followers-only posts by mentioned person.",
     bound: "content",
     erasure: { deletedBy: "account", inSteps: [["account", "author"]] },
+    returns: { accounts: "account", posts: "post_id", where: namesOrIsBy("r.post_id", "r.account") },
     technical: "account author post_id"
   },
   post_tags: {
@@ -96,6 +110,9 @@ export const postTables: Tables = {
         SELECT post_id AS cursor, post_id::text, emoji FROM likes WHERE account = $1 AND coalesce(emoji, '') <> ''
         UNION ALL SELECT post_id, post_id::text, emoji FROM withheld_reactions WHERE account = $1`
     },
+
+    // The likes and bookmarks of a deleted post stay, so these return only with their account.
+    returns: { accounts: "account" },
     technical: "account id"
   },
   withheld_reactions: {
@@ -103,6 +120,7 @@ export const postTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id emoji", move: "staysWithPosts", download: "reactions.json" }],
+    returns: { accounts: "account", after: "likes" },
     technical: "account"
   },
   reaction_reviews: {
@@ -115,6 +133,7 @@ export const postTables: Tables = {
     purpose: "Finds a person's repost of a post.",
     bound: "content",
     erasure: { erasedWith: "posts" },
+    returns: { posts: "wrapper" },
     technical: "account post_id wrapper private"
   },
   bookmarks: {
@@ -130,12 +149,17 @@ export const postTables: Tables = {
     bound: "content",
     erasure: { deletedBy: "account", inSteps: [["account"]] },
     personal: [{ columns: "post_id:pinned", move: "staysWithPosts", download: "posts.json" }],
+    returns: { posts: "post_id" },
     technical: "account id"
   },
   quotes: {
     purpose: "The post that each quote refers to, and whether the quote is revoked.",
     bound: "content",
     erasure: { erasedWith: "posts" },
+    returns: {
+      posts: "post_id",
+      set: { revoked: `r.revoked OR ${hasRow("ended_relations", "subject = r.post_id AND kind = 'quote'")}` }
+    },
     technical: "post_id quoted is_open revoked"
   },
   quote_counts: { purpose: "The number of quotes of a post.", bound: "forGood", technical: "post_id quotes" },
@@ -144,6 +168,9 @@ export const postTables: Tables = {
     bound: "content",
     erasure: { erasedWith: "posts" },
     personal: [{ columns: "options multiple expires_at", move: "staysWithPosts", download: "posts.json" }],
+
+    // Nobody is notified of a poll that has ended meanwhile.
+    returns: { posts: "post_id", set: { notified_to: "CASE WHEN r.expires_at > now() THEN r.notified_to END" } },
     technical: "post_id author hide_totals ballot votes voters version notified_to"
   },
   poll_votes: {
@@ -162,11 +189,13 @@ export const postTables: Tables = {
         ) AS choices
         FROM poll_votes v JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot WHERE v.account = $1`
     },
+    returns: { accounts: "account", posts: "post_id" },
     technical: "account ballot"
   },
   thread_locks: {
     purpose: "Threads that a group's moderators have locked.",
     bound: "content",
+    returns: { accounts: "group_id" },
     technical: "thread group_id"
   },
   early_replies: {

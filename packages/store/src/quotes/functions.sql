@@ -28,10 +28,11 @@ CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW
   WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 
--- Removes the quote of a deleted post.
+-- Removes the quote of a deleted post. A revocation is kept, in case the post is brought back.
 CREATE FUNCTION quote_deleted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-  DELETE FROM quotes WHERE post_id = OLD.id;
+  WITH gone AS (DELETE FROM quotes WHERE post_id = OLD.id RETURNING *)
+  INSERT INTO ended_relations SELECT post_id, quoted, 'quote' FROM gone WHERE revoked ON CONFLICT DO NOTHING;
   RETURN NULL;
 END $$;
 CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW

@@ -1,5 +1,7 @@
 /** The tables of relations between accounts. */
 import type { Tables } from "../catalog/Table.ts"
+import { isPrivateGroup } from "../groups/GroupSql.ts"
+import { blockedText } from "./RelationRules.ts"
 
 export const relationTables: Tables = {
   follows: {
@@ -14,6 +16,16 @@ export const relationTables: Tables = {
       { columns: "followee reblogs notify languages", move: "otherStep", download: "following_accounts.csv" },
       { columns: "follower", move: "otherStep", download: "followers.csv" }
     ],
+
+    // A private group that still exists must invite its former member again.
+    returns: {
+      accounts: "follower followee",
+      only: "active",
+      after: "blocks",
+      where: `(r.followee IN (TABLE returning_accounts) OR NOT ${isPrivateGroup("r.followee")})
+        AND NOT ${blockedText("r.follower", "r.followee")}`,
+      set: { follower_shard: "(SELECT shard FROM accounts WHERE id = r.follower)" }
+    },
     technical: "follower_no followee_no follower_shard active version id created_at"
   },
   follow_requests: {
@@ -36,6 +48,13 @@ export const relationTables: Tables = {
     erasure: { deletedBy: "account", inSteps: [["account"], ["target", "account"]] },
     personal: [{ columns: "target", move: "copied", download: "blocked_accounts.csv" }],
     technical: "account account_no target_no id created_at"
+  },
+  ended_relations: {
+    purpose: "Blocks, ended follows and revoked quotes of what is deleted, which hold if it is brought back.",
+    bound: "forGood",
+    erasure: { keptAs: "blocks, bans, ended follows and revoked quotes" },
+    keptUnder: { subject: "ended relations" },
+    technical: "subject target kind"
   },
   mutes: {
     purpose: "The accounts that a person has muted.",

@@ -15,6 +15,7 @@ export const signUpTables: Tables = {
       { columns: "ip", move: "staysAsRecord", download: "staffOnly" }
     ],
     file: { name: "sign_up.json", about: "when and why you signed up" },
+    returns: { accounts: "account" },
     technical: "account approved confirmed pending username email vouched group_only"
   },
   sign_up_decisions: {

@@ -18,7 +18,7 @@ interface StaffRowProps {
 
 /** About a role, a deleted group, or a sanction of the reader or their group. A group has no page of sanctions, so the message is here. */
 const Decision = (
-  { group: { deletedGroup, kind, moderationWarning, roleChange } }: Pick<StaffRowProps, "group">
+  { group: { backup, deletedGroup, kind, moderationWarning, roleChange } }: Pick<StaffRowProps, "group">
 ): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const { warned } = useTexts("reports", reports)
@@ -29,6 +29,7 @@ const Decision = (
       </Sentence>
     )
   }
+  if (backup) return <a href="/settings/security">{texts.broughtBack(backup.createdAt.slice(0, 10))}</a>
   if (roleChange?.role === "none") return texts.roles.none
   if (roleChange) return <a href="/admin">{texts.roles[roleChange.role]}</a>
   const { action, targetAccount, text } = moderationWarning!

@@ -45,6 +45,7 @@ const shared = () => ({
     "Also for the types `admin.appeal`, `appeal.rejection` and `sanction.lift`"
   ),
   deleted_group: about(optional(object({ username: Text })), "For the type `owned_group.deletion`"),
+  backup: about(optional(object({ created_at: Time })), "For the type `account.return`"),
   role_change: about(optional(object({ role: oneOf(Roles.all) })), "For the type `role.change`"),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
   important: about(optional(Flag), "True if the post of a `status`, `mention` or `quote` is important in its group"),

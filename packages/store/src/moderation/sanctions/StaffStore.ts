@@ -126,6 +126,11 @@ const makeOperations = (sql: SqlClient.SqlClient) => operations("StaffStore", {
   deletedBy: (logEntries: ReadonlyArray<bigint>) => sql<{ id: bigint; username: string }>`
     SELECT id, subject AS username FROM moderation_log
     WHERE id = ANY(${int8s(logEntries)}) AND action IN ('delete_account', 'delete_group')`,
+  /** The times of the backups from which these entries of the log have brought an account back. */
+  backupsOf: (logEntries: ReadonlyArray<bigint>) => sql<{ id: bigint; createdAt: string }>`
+    SELECT id, subject AS "createdAt" FROM moderation_log WHERE id = ANY(${
+      int8s(logEntries)
+    }) AND action = 'bring_back'`,
   rolesGivenBy: (logEntries: ReadonlyArray<bigint>) => RoleWrites.givenBy(sql, logEntries),
   /** For an operator at the terminal, who may also dismiss the last owner. A new owner ends all set-up links. */
   setRole: (account: AccountId, role: Role) =>

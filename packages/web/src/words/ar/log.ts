@@ -16,6 +16,7 @@ export const log = {
   delete_app_account: () => "حذف تطبيق أحد حساباته",
   delete_group: (who: string) => who === "" ? "حُذفت مجموعة" : `${isolated(who)}: حذف مجموعة`,
   delete_account: (who: string) => `${isolated(who)}: حذف حساب`,
+  bring_back: (who: string) => `${isolated(who)}: استعادة حساب من نسخة احتياطية`,
   rename_account: (who: string) => `${isolated(who)}: تغيير اسم المستخدم لحساب`,
   change_role: (who: string) => `${isolated(who)}: تغيير دور`,
   approve_appeal: (who: string) => `${isolated(who)}: قبول طعن من`,

@@ -14,6 +14,7 @@ export const log = {
   delete_app_account: () => "Eine App löschte eines ihrer Konten",
   delete_group: (who: string) => who === "" ? "Eine Gruppe wurde gelöscht" : `${who} löschte die Gruppe`,
   delete_account: (who: string) => `${who} löschte das Konto`,
+  bring_back: (who: string) => `${who} holte aus einer Sicherung zurück:`,
   rename_account: (who: string) => `${who} änderte den Benutzernamen von`,
   change_role: (who: string) => `${who} änderte die Rolle von`,
   approve_appeal: (who: string) => `${who} akzeptierte einen Einspruch von`,

@@ -14,6 +14,7 @@ export const log = {
   delete_app_account: () => "An app deleted one of its accounts",
   delete_group: (who: string) => who === "" ? "A group was deleted" : `${who} deleted the group`,
   delete_account: (who: string) => `${who} deleted the account`,
+  bring_back: (who: string) => `${who} brought back from a backup`,
   rename_account: (who: string) => `${who} renamed`,
   change_role: (who: string) => `${who} changed the role of`,
   approve_appeal: (who: string) => `${who} approved an appeal of`,

@@ -14,6 +14,7 @@ export const log = {
   delete_app_account: () => "Una aplicación eliminó una de sus cuentas",
   delete_group: (who: string) => who === "" ? "Se eliminó un grupo" : `${who} eliminó el grupo`,
   delete_account: (who: string) => `${who} eliminó la cuenta`,
+  bring_back: (who: string) => `${who} recuperó de una copia de seguridad a`,
   rename_account: (who: string) => `${who} cambió el nombre de usuario de`,
   change_role: (who: string) => `${who} cambió el rol de`,
   approve_appeal: (who: string) => `${who} aceptó una apelación de`,

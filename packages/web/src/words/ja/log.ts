@@ -14,6 +14,7 @@ export const log = {
   delete_app_account: () => "アプリが管理下のアカウントを削除",
   delete_group: (who: string) => who === "" ? "グループが削除されました" : `${who}がグループを削除:`,
   delete_account: (who: string) => `${who}がアカウントを削除:`,
+  bring_back: (who: string) => `${who}がバックアップから復元:`,
   rename_account: (who: string) => `${who}がユーザー名を変更:`,
   change_role: (who: string) => `${who}がロールを変更:`,
   approve_appeal: (who: string) => `${who}が異議申し立てを承認:`,

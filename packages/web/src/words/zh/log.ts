@@ -14,6 +14,7 @@ export const log = {
   delete_app_account: () => "一个应用删除了它的一个账号",
   delete_group: (who: string) => who === "" ? "一个群组已被删除" : `${who} 删除了群组`,
   delete_account: (who: string) => `${who} 删除了账号`,
+  bring_back: (who: string) => `${who} 从备份中恢复了`,
   rename_account: (who: string) => `${who} 更改了用户名，对象是`,
   change_role: (who: string) => `${who} 更改了角色，对象是`,
   approve_appeal: (who: string) => `${who} 通过了一项申诉，申诉人是`,

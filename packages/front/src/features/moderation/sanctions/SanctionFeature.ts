@@ -45,6 +45,14 @@ export const make = (
       (ids) =>
         Effect.map(needs.staff.deletedBy(ids), (found) => new Map(found.map(({ id, username }) => [id, { username }])))
     )
+    deps.notificationSubjects.provide(
+      "account.return",
+      (ids) =>
+        Effect.map(
+          needs.staff.backupsOf(ids),
+          (found) => new Map(found.map(({ createdAt, id }) => [id, { created_at: createdAt }]))
+        )
+    )
     return {
       routes: [
         ...AccountListRoutes.routes(needs),

@@ -399,6 +399,14 @@ BEGIN
         SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
       ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL);
 END $function$`,
+  `CREATE OR REPLACE FUNCTION lasting_parts(parts jsonb)
+ RETURNS jsonb
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(ARRAY['createdAt', 'group', 'hiddenReplies', 'quotePolicy', 'replyPolicy']) key
+  WHERE parts -> key IS NOT NULL
+$function$`,
   `CREATE OR REPLACE FUNCTION limited_verdict(receiver bigint, other bigint)
  RETURNS smallint
  LANGUAGE plpgsql
@@ -691,6 +699,15 @@ AS $function$
 BEGIN
   INSERT INTO webhook_deliveries (hook, event, actor, object)
   SELECT id, of_event, who, object_id FROM webhooks WHERE enabled AND of_event = ANY (events) AND (private OR NOT is_private);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION quote_deleted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  WITH gone AS (DELETE FROM quotes WHERE post_id = OLD.id RETURNING *)
+  INSERT INTO ended_relations SELECT post_id, quoted, 'quote' FROM gone WHERE revoked ON CONFLICT DO NOTHING;
+  RETURN NULL;
 END $function$`,
   `CREATE OR REPLACE FUNCTION quote_notify_each(of_kind integer, others bigint[], privates boolean[], receivers bigint[], objects bigint[])
  RETURNS void
