@@ -109,7 +109,7 @@ it.live(
       const said = yield* type(goBack)
       assert.match(said, /replacing the database: \S+data has .* after the backup: 1 post and 0 accounts are lost/)
       const [undo, ...deletions] = printed(said)
-      assert.deepStrictEqual(deletions.map(([, , args]) => args), ["accounts delete bob"])
+      assert.deepStrictEqual(deletions.map(([, , args]) => args), ["accounts delete bob --by-owner"])
       assert.include(yield* type(deletions[0]), "deleted bob")
       assert.include(yield* output(["accounts", "list"], env), "eve")
       const restored = yield* startOne(DATA_DIR)

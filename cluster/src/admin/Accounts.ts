@@ -231,9 +231,10 @@ export const setSuspended = Effect.fnUntraced(function*(username: string, suspen
 })
 
 /** Hides an account of this datacenter before its deletion, without telling the person. */
-export const lockOut = Effect.fnUntraced(function*(username: string) {
+export const lockOut = Effect.fnUntraced(function*(username: string, byOwner: boolean) {
   const account = yield* find(username)
-  yield* (yield* ModerationStore).hideDeleted(account.id, "delete_account", { by: null, reason: "" })
+  const action = byOwner ? "delete_own_account" : "delete_account"
+  yield* (yield* ModerationStore).hideDeleted(account.id, action, { by: byOwner ? account.id : null, reason: "" })
   return account
 })
 

@@ -9,7 +9,7 @@ import { isKnownSchema } from "@rookery/store/db/Migrate"
 import { requireRights } from "@rookery/store/db/ServerChecks"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as Keyring from "@rookery/store/secrets/Keyring"
-import { Cause, Effect, Predicate, Stream } from "effect"
+import { Cause, Clock, Effect, Predicate, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { appendFile, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
@@ -125,6 +125,16 @@ const hintsAtLocks = (error: unknown): boolean =>
   Predicate.isObject(error) &&
   (String(error["hint"]).includes("max_locks_per_transaction") || hintsAtLocks(error["cause"]))
 
+/** A backup that is this fresh moves a server to another place, and nobody has cancelled a scheduled post meanwhile. */
+const MOVE_MS = 3_600_000
+
+/** A copy stays a copy when it is refreshed. A damaged database must not prevent the restore. */
+const placeOfReplacedCopy = SqlClient.SqlClient.use((sql) => sql.withTransaction(Copy.mediaPlace)).pipe(
+  Effect.catch((error) =>
+    Effect.as(Effect.logWarning("it cannot be read whether the database is a copy", error), undefined)
+  )
+)
+
 interface Options {
   /** Allows a database with data. A command asks the operator for that (restore/Choice.ts). */
   readonly replace: boolean
@@ -143,6 +153,7 @@ export const restore = Effect.fnUntraced(
     if (!replace && (yield* hasData)) {
       return yield* new AdminError({ message: `the database is not empty: ${yield* ServerText.describe}` })
     }
+    const copyIn = asCopyIn ?? (yield* placeOfReplacedCopy)
     const media = yield* MediaStore
     const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
@@ -157,8 +168,8 @@ export const restore = Effect.fnUntraced(
       Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share))),
       SavedRows.KEPT_DAYS
     )
-    if (replace) yield* holdOverduePosts
-    if (asCopyIn !== undefined) yield* Copy.mark(asCopyIn)
+    if (replace || (yield* Clock.currentTimeMillis) - Date.parse(header.createdAt) > MOVE_MS) yield* holdOverduePosts
+    if (copyIn !== undefined) yield* Copy.mark(copyIn)
     return { leftOut }
   },
   Effect.scoped,

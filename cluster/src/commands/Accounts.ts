@@ -185,8 +185,13 @@ const unsuspend = Command.make("unsuspend", { name, reason }, (input) => setSusp
   Command.withAlias("enable")
 )
 
-const remove = Command.make("delete", { name }, ({ name }) =>
-  lockOut(name).pipe(
+const byOwner = Flag.Boolean("by-owner").pipe(
+  Flag.withDefault(false),
+  Flag.withDescription("log it as the member's own deletion, which bring-back undoes only by name")
+)
+
+const remove = Command.make("delete", { name, byOwner }, ({ byOwner, name }) =>
+  lockOut(name, byOwner).pipe(
     Effect.andThen(Accounts.remove(name)),
     Effect.tap(notifyServers),
     Effect.tap((account) => Console.log(`deleted ${account.username}, posts: ${account.statuses}`)),
@@ -209,7 +214,7 @@ const setSuspended = ({ name, reason }: { readonly name: string; readonly reason
   )
 
 /** Deleting a large account takes long. Suspending it first hides it meanwhile. */
-const lockOut = (name: string) => Effect.flatMap(Accounts.lockOut(name), notifyServers)
+const lockOut = (name: string, byOwner: boolean) => Effect.flatMap(Accounts.lockOut(name, byOwner), notifyServers)
 
 /** Ends the account's tokens and streams on running servers at once. */
 const notifyServers = Effect.fnUntraced(function*(account: AccountRow) {

@@ -1,5 +1,6 @@
 /** test/backups/recovery.release.test.ts runs the commands that a restore prints. */
 import { assert, it } from "@effect/vitest"
+import * as Copy from "@rookery/store/backup/Copy"
 import { runAll } from "@rookery/store/backup/Layout"
 import * as OwnDeletions from "@rookery/store/backup/OwnDeletions"
 import { Effect } from "effect"
@@ -31,6 +32,15 @@ it.live("going back holds the scheduled posts that are overdue, and no others", 
       yield* sql`SELECT request_key, failure, attempt_at IS NULL FROM scheduled_posts ORDER BY 1`.values,
       [["due", "restored", true], ["later", null, false]]
     )
+  }), LIMIT_MS)
+
+it.live("a copy stays a copy when it is restored again without the flag", () =>
+  Effect.gen(function*() {
+    const { goBack, night, run } = yield* withAccounts("ada")
+    const { address } = yield* night()
+    yield* run(Copy.mark("/media/of/the/copy"))
+    yield* goBack(address)
+    assert.strictEqual(yield* run(Copy.mediaPlace), "/media/of/the/copy")
   }), LIMIT_MS)
 
 it.live("an account counts as deleted by its owner until it is brought back", () =>

@@ -45,7 +45,8 @@ export const refusal = ({ address, command, flags }: Request, situation: Situati
     `and accounts, and undoes later deletions, blocks and changes of passwords. To go back, stop Rookery and run${condition}:`,
     line(command, address, { ...flags, replace: true, exact: true }),
     ...rookery === undefined ? ['With several datacenters or cells, "rookery bring-back" is not available.'] : [
-      `To keep the server as it is, and only bring back what the staff, a command or an app has deleted since, run${condition}:`,
+      `To keep the server as it is, and only bring back what the staff, a command or an app has deleted since, ` +
+      `run this with Rookery 0.12 or later${condition}:`,
       line(`${rookery} bring-back`, path, { deletedAfter: createdAt })
     ],
     'To try the backup without a change, use "rookery backups rehearse".'

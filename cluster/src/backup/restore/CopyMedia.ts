@@ -13,7 +13,9 @@ export const claim = Effect.fnUntraced(function*(place: MediaPlace) {
   const name = nameOf(place)
   if ((yield* Copy.mediaPlace) === name || Option.isNone(yield* Stream.runHead((yield* MediaStore).list))) return name
   return yield* new AdminError({
-    message: `a copy needs a media store of its own, and ${name} has files: choose an empty MEDIA_FOLDER or S3_BUCKET`
+    message:
+      `a copy needs a media store of its own, and ${name} has files: choose an empty MEDIA_FOLDER or S3_BUCKET. ` +
+      "If an interrupted restore has left these files, delete them"
   })
 })
 

@@ -76,7 +76,7 @@ export const printOwnDeletions = Effect.fnUntraced(function*(saved: Saved | unde
   const { condition, rookery } = yield* ServerText.command
   yield* Console.log([
     `the restore has brought back accounts that their owners had deleted. To delete them again${condition}:`,
-    ...usernames.map((username) => `  ${rookery} accounts delete ${quote(username)}`)
+    ...usernames.map((username) => `  ${rookery} accounts delete ${quote(username)} --by-owner`)
   ].join("\n"))
 })
 

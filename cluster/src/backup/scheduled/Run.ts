@@ -166,9 +166,13 @@ const attempt = Effect.fnUntraced(
     }
 
     const state = written.missing === 0 ? "complete" : "incomplete"
-    const all = [{ ...Names.parse(name)!, size: written.size, state, isExtra } as const, ...deletable]
     // A backup that is too large for the reserve keeps its predecessor, whose space the next backup will need.
     const isEnough = roomBytes !== undefined && written.size < roomBytes / 2
+    // On a full disk, an extra backup replaces the nightly one too, whose links would keep the deleted media.
+    const all = [
+      { ...Names.parse(name)!, size: written.size, state, isExtra: isExtra && !isEnough } as const,
+      ...deletable
+    ]
     yield* keepNewest(all, isEnough ? 1 : configuration.backupKeep)
     return { ...written, problems }
   }

@@ -29,8 +29,10 @@ export const mediaTables: Tables = {
         UNION ALL SELECT m.id FROM media m JOIN accounts a ON a.id = m.account AND m.objects && ARRAY[a.avatar, a.header]
         WHERE a.id IN (TABLE returning_accounts))`,
       only: `state = ${states.stored}`,
-      onConflict: `(id) DO UPDATE SET (state, post_id, expires_at, group_id, open_until)
-        = (excluded.state, excluded.post_id, excluded.expires_at, excluded.group_id, excluded.open_until)`
+      onConflict:
+        `(id) DO UPDATE SET (account, purpose, state, objects, shown, bytes, post_id, expires_at, group_id, open_until)
+        = (excluded.account, excluded.purpose, excluded.state, excluded.objects, excluded.shown, excluded.bytes,
+          excluded.post_id, excluded.expires_at, excluded.group_id, excluded.open_until)`
     },
     technical: "id account purpose state post_id expires_at failure group_id bytes open_until"
   },
