@@ -15,7 +15,7 @@ export const nameIn = (layout: Layout, batches: ReadonlyArray<Rows>): string | u
   return rows.find((row) => row[columns.indexOf("own")]!.startsWith("t"))?.[columns.indexOf("name")]
 }
 
-/** By the header of a scheduled backup. */
+/** By the settings, or by the header of a scheduled backup. */
 export const isOneOfSeveral = (cell: { readonly datacenters: ReadonlyArray<unknown> } | undefined): boolean =>
   cell !== undefined && cell.datacenters.length > 1
 

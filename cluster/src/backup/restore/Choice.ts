@@ -9,6 +9,7 @@ import { schemaOf } from "@rookery/store/db/Migrate"
 import { Clock, Effect } from "effect"
 import { resolve } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
+import * as BackupOwner from "../../admin/datacenters/BackupOwner.ts"
 import { duration } from "../../admin/Figures.ts"
 import { argumentsOf, type Flags, quote } from "../../programs/CommandLine.ts"
 import * as ServerText from "./ServerText.ts"
@@ -72,7 +73,7 @@ export const requireMade = Effect.fnUntraced(function*(request: Request, backup:
     server: yield* Effect.orElseSucceed(ServerText.describe, () => "its contents cannot be read"),
     backup,
     now: yield* Clock.currentTimeMillis,
-    rookery: (yield* load).datacenters.length > 1 ? undefined : rookery,
+    rookery: BackupOwner.isOneOfSeveral(yield* load) ? undefined : rookery,
     condition
   })
 })
