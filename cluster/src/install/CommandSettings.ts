@@ -29,7 +29,7 @@ const placesOfServer = ([
 
 /** Other commands only warn of a `DATABASE_URL` in the shell, since scripts may have one for another program. */
 const isRestore = ([first, second]: ReadonlyArray<string>): boolean =>
-  first === "restore" || (first === "site" && second === "restore")
+  first === "restore" || first === "bring-back" || (first === "site" && second === "restore")
 
 /** The names of the settings to which `shell` gives another value than `server` has. */
 export const differing = (shell: Settings, server: Settings): ReadonlyArray<string> =>

@@ -4,6 +4,7 @@
  */
 import { type Configuration, load } from "@rookery/config/Load"
 import * as Contents from "@rookery/store/backup/Contents"
+import * as Copy from "@rookery/store/backup/Copy"
 import { storedShardCount } from "@rookery/store/db/Migrate"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Console, Deferred, Effect, identity, Stream } from "effect"
@@ -52,6 +53,7 @@ const findMissingMedia = Effect.gen(function*() {
 
 const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
   const { leftOut } = yield* withSteps((onStep) => Restore.restore(checked, { replace: false, onStep }))
+  yield* Copy.unmark
   const summary = yield* Contents.summary
   const { posts } = yield* Contents.madeSince(0)
   const media = yield* findMissingMedia

@@ -28,3 +28,6 @@ export const mark = Effect.fnUntraced(function*(place: string) {
   yield* sql`DELETE FROM webhook_deliveries`
   yield* sql`DELETE FROM scheduled_backups`
 })
+
+/** For a rehearsal of a copy's backup, which has a media folder of its own and is isolated anyway. */
+export const unmark = SqlClient.SqlClient.use((sql) => sql`DELETE FROM cluster_settings WHERE name = ${setting}`)

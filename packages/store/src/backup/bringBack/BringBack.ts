@@ -62,6 +62,9 @@ const afterCopy = [
     WHERE NOT ${hasRow("accounts", "username_key = freed.key")} AND NOT ${
       hasRow("former_usernames", "username_key = freed.key")
     }`,
+  // A restore may have given files of the same upload to the sweep (ReplacedMedia.ts).
+  `UPDATE media expired SET objects = ARRAY(SELECT unnest(expired.objects) EXCEPT SELECT unnest(m.objects))
+    FROM media m WHERE expired.id < 0 AND m.id = -expired.id AND expired.objects && m.objects`,
   `DELETE FROM deleted_private_groups WHERE account IN ${accounts}`,
   `DELETE FROM ended_groups WHERE account IN ${accounts}`,
   `INSERT INTO group_counts (group_id, posts, last_post)
