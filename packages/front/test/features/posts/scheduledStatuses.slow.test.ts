@@ -312,6 +312,30 @@ describe("an edit of a scheduled post", () => {
     60_000
   )
 
+  it.live("needs no text to change another field", () =>
+    withFront(Effect.fnUntraced(function*(client) {
+      const ann = yield* client.signUp("ann")
+      let { body: expected } = yield* schedule(client, ann, "one", inMillis(day))
+      const edit = (json: object) => client.call("PUT", `${path}/${expected.id}`, { token: ann.token, json })
+      for (const json of [
+        { visibility: "private", quote_approval_policy: "nobody" },
+        { spoiler_text: "cw" },
+        { sensitive: true },
+        { language: "de" },
+        { custom: { km: 5 } },
+        { reply_policy: "nobody" },
+        { poll: { options: ["yes", "no"], expires_in: 300, multiple: true, hide_totals: false } },
+        { poll: null }
+      ]) {
+        expected = { ...expected, params: { ...expected.params, ...json } }
+        assert.deepStrictEqual((yield* edit(json)).body, expected)
+      }
+      assert.strictEqual((yield* edit({ visibility: "secret" })).status, 422)
+      yield* makeDue
+      const [post] = yield* eventually(postsOf(client, ann), (posts) => posts.length > 0)
+      assert.deepInclude(post, { content: "<p>one</p>", visibility: "private" })
+    })))
+
   it.live("is refused while the post is being published, which stays in the list", () =>
     withFront((client) =>
       Effect.gen(function*() {

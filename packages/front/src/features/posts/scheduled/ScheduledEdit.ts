@@ -22,7 +22,7 @@ export const draftOf = Effect.fnUntraced(function*(
   request: Request,
   me: Account,
   post: ScheduledPost,
-  status: string
+  status: string | null | undefined
 ) {
   const { draft: before, group } = post
   const kept = ScheduledStatusJson.allParamsOf(post, deps.settings)
@@ -33,7 +33,7 @@ export const draftOf = Effect.fnUntraced(function*(
     group_id: kept.group_id ?? null,
     feeds: null,
     ...request.fields,
-    status: HandedBack.restoredIn(status, before, group?.username, deps.settings.publicUrl),
+    status: HandedBack.restoredIn(status ?? kept.text, before, group?.username, deps.settings.publicUrl),
     visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
   }
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)

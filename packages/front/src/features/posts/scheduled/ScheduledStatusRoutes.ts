@@ -29,10 +29,7 @@ interface Needs extends NewStatus.Needs {
 }
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-const decodeChange = Input.decoder(Schema.Struct({
-  status: Input.maybe(Input.Text),
-  scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant]))
-}))
+const ignoredInEdits = ["external_id", "media_attributes"]
 
 const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   const id = Snowflake.parse(request.params[0]!)
@@ -119,12 +116,12 @@ const edit = (deps: Needs) =>
   personal("PUT", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const id = yield* idOf(request)
-      const { scheduled_at, status } = yield* decodeChange(request.fields)
+      const { scheduled_at, ...content } = yield* StatusInput.decodeStatus(request.fields)
       const post = yield* deps.scheduledPosts.find(me.id, id)
-      const hasContent = typeof status === "string"
+      const hasContent = Object.keys(content).some((name) => !ignoredInEdits.includes(name))
       if (post === undefined || !(hasContent || scheduled_at)) return yield* answer(deps, post)
       if (!hasContent) yield* GroupInput.checkScheduled(post)
-      const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, status) : undefined
+      const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, content.status) : undefined
       if (draft !== undefined && "status" in draft) return draft
       yield* deps.reader.threads.check(me.id, draft ?? post.draft)
       const time = scheduled_at ? timeOf(deps, scheduled_at) : undefined
@@ -153,8 +150,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(withRateClass("post", edit(deps)), {
     summary: "Change the time of a scheduled post, its content, or both. Fields that are left out stay",
     input: StatusInput.decodeStatus,
-    fields: { status: "The text. Without it, only `scheduled_at` counts" },
-    ignored: ["external_id", "media_attributes"],
+    ignored: ignoredInEdits,
     answer: [PostSchemas.ScheduledStatus, Output.json(PostSchemas.InvalidStatus, "A field is invalid", 422)],
     errors: {
       403: "The thread or the group takes no such post from the caller",
