@@ -10,6 +10,7 @@ import { PostDraft } from "@rookery/domain/posts/Post"
 import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import { Context, Effect, Exit, Schema } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
+import { isDeepStrictEqual } from "node:util"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import * as GroupNames from "../groups/GroupNames.ts"
@@ -50,6 +51,8 @@ export interface NewScheduledPost {
 /** What an edit leaves out stays as it is. */
 export interface ScheduleChange {
   readonly draft?: PostDraft | undefined
+  /** The stored draft from which `draft` was made. */
+  readonly basis: PostDraft
   readonly time?: Pick<NewScheduledPost, "leadMillis" | "scheduledAt"> | undefined
 }
 
@@ -204,12 +207,12 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
   /** Runners skip a locked row, so they publish either the post as it was or the whole change. */
   const lock = (account: AccountId, id: bigint) =>
     Effect.map(
-      sql<{ begun: boolean; media: ReadonlyArray<string> }>`
-        SELECT begun, media::text[] FROM scheduled_posts WHERE account = ${account} AND id = ${id} FOR UPDATE`,
+      sql<{ begun: boolean; draft: unknown; media: ReadonlyArray<string> }>`
+        SELECT begun, draft, media::text[] FROM scheduled_posts WHERE account = ${account} AND id = ${id} FOR UPDATE`,
       ([row]) => row
     )
 
-  const change = (account: AccountId, id: bigint, { draft, time }: ScheduleChange) =>
+  const change = (account: AccountId, id: bigint, { basis, draft, time }: ScheduleChange) =>
     sql.withTransaction(Effect.gen(function*() {
       const refusal = time && (yield* refusalOf(account, time, id))
       const row = yield* lock(account, id)
@@ -217,6 +220,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       if (row.begun) return "Begun"
       if (refusal !== undefined) return refusal
       if (draft !== undefined) {
+        if (!isDeepStrictEqual(draftOf(row.draft), basis)) return "Outdated"
         const media = draft.media ?? []
         if (!(yield* holdMedia(sql, account, media, row.media.map(BigInt)))) return "NoMedia"
         const stored = JSON.stringify(encodeDraft(draft))
@@ -305,12 +309,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   return operations("ScheduledPostStore", {
     /** `NoMedia`: a picture does not belong to the account, or another post has it. */
     create: (post: NewScheduledPost): Sql<ScheduledPost | ScheduleRefusal | "NoMedia"> => authors.create(post),
-    /** Undefined if the account has no such post. `Begun`: a runner has claimed the post, so it may be published. */
+    /**
+     * Undefined if the account has no such post. `Begun`: a runner has claimed the post, so it may be published.
+     * `Outdated`: another edit has replaced the basis.
+     */
     change: (
       account: AccountId,
       id: bigint,
       change: ScheduleChange
-    ): Sql<ScheduledPost | ScheduleRefusal | "Begun" | "NoMedia" | undefined> => authors.change(account, id, change),
+    ): Sql<ScheduledPost | ScheduleRefusal | "Begun" | "NoMedia" | "Outdated" | undefined> =>
+      authors.change(account, id, change),
     find: (account: AccountId, id: bigint): Sql<ScheduledPost | undefined> => authors.find(account, id),
     /** Returns a page by id, newest first. */
     page: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<ScheduledPost>> => authors.page(account, query),

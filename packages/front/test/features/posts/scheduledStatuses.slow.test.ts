@@ -336,6 +336,18 @@ describe("an edit of a scheduled post", () => {
       assert.deepInclude(post, { content: "<p>one</p>", visibility: "private" })
     })))
 
+  it.live("keeps what another edit changes at the same moment", () =>
+    withFront(Effect.fnUntraced(function*(client) {
+      const ann = yield* client.signUp("ann")
+      for (let round = 0; round < 5; round++) {
+        const { body } = yield* schedule(client, ann, "one", inMillis(day))
+        const call = (method: string, json?: object) => client.ok(method, `${path}/${body.id}`, { ...ann, json })
+        const edits = [{ status: "two" }, { visibility: "private" }, { language: "de" }]
+        yield* Effect.forEach(edits, (json) => call("PUT", json), { concurrency: "unbounded" })
+        assert.deepInclude((yield* call("GET")).params, { text: "two", visibility: "private", language: "de" })
+      }
+    })))
+
   it.live("is refused while the post is being published, which stays in the list", () =>
     withFront((client) =>
       Effect.gen(function*() {

@@ -36,10 +36,11 @@ const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   return id === undefined ? Effect.fail(notFound()) : Effect.succeed(id)
 }
 
-type Refusal = ScheduleRefusal | "Begun" | "NoMedia"
+type Refusal = ScheduleRefusal | "Begun" | "NoMedia" | "Outdated"
 
 const reasons: Readonly<Record<Refusal, ApiError>> = {
   Begun: withCode(new ApiError({ status: 409, error: "The post is being published" }), "being_published"),
+  Outdated: new ApiError({ status: 409, error: "Other requests are changing the post: try again" }),
   TooSoon: withCode(invalid("Validation failed: Scheduled at must be at least 5 minutes in the future"), "too_early"),
   DayFull: withCode(
     invalid(
@@ -112,6 +113,9 @@ const read = (deps: Needs) =>
       )
   )
 
+/** How often an edit begins again from the draft that another edit has stored meanwhile. */
+const editRetriesMax = 3
+
 const edit = (deps: Needs) =>
   personal("PUT", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
     Effect.gen(function*() {
@@ -125,8 +129,8 @@ const edit = (deps: Needs) =>
       if (draft !== undefined && "status" in draft) return draft
       yield* deps.reader.threads.check(me.id, draft ?? post.draft)
       const time = scheduled_at ? timeOf(deps, scheduled_at) : undefined
-      return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, { draft, time }))
-    }))
+      return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, { basis: post.draft, draft, time }))
+    }).pipe(Effect.retry({ times: editRetriesMax, while: (error) => error === reasons.Outdated })))
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Input.maybe(Input.Flag) }))
 
@@ -155,7 +159,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     errors: {
       403: "The thread or the group takes no such post from the caller",
       404: "The post is published or deleted, or its group, its parent or the quoted post is gone",
-      409: beingPublished
+      409: `${beingPublished}, or too many requests change it at once`
     }
   }),
   documented(remove(deps), {
