@@ -68,6 +68,15 @@ export const membershipOf = (
   group: AccountId
 ): Effect.Effect<Membership, StoreError> => Effect.map(deps.groups.store.memberships(me.id, [group]), ([one]) => one!)
 
+export const isMember = (
+  deps: Pick<Deps, "groups">,
+  viewer: Account | undefined,
+  group: AccountId
+): Effect.Effect<boolean, StoreError> =>
+  viewer === undefined
+    ? Effect.succeed(false)
+    : Effect.map(membershipOf(deps, viewer, group), ({ state }) => state === "member")
+
 /** Somebody who may act in a group. `staff` stands above its owners. */
 export interface Actor {
   readonly group: Found

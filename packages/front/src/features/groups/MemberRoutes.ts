@@ -87,11 +87,11 @@ const pageOf = (
   request: Request,
   group: AccountId,
   list: (typeof peopleLists)[number],
-  viewer?: Account
+  readers: PeoplePages.Readers = { viewer: undefined }
 ) =>
   Effect.flatMap(decodePage(request.fields), (paging) =>
     PeoplePages.page(deps, request, {
-      viewer,
+      ...readers,
       query: Input.cursorQuery(paging, 40, 80),
       read: ({ after = null, before = null, limit, upwards = false }) =>
         deps.groups.run(group, { _tag: "List", list, after, before, limit, upwards })
@@ -110,7 +110,12 @@ const members = (deps: Needs) =>
         request,
         group.id,
         "members",
-        roles.has(String(viewer?.id)) ? undefined : viewer
+        {
+          viewer: roles.has(String(viewer?.id)) ? undefined : viewer,
+          outsider: group.visibility === "private" || (yield* GroupAccess.isMember(deps, viewer, group.id))
+            ? undefined
+            : { id: viewer?.id }
+        }
       )
       return { ...Answer.json(accounts.map((one) => ({ ...one, group_role: roles.get(one.id) ?? "member" }))), link }
     }))

@@ -17,12 +17,16 @@ import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import * as PeoplePages from "../accounts/PeoplePages.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as GroupAccess from "../groups/GroupAccess.ts"
 import { anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as RelationSchemas from "./RelationSchemas.ts"
 import { relationAnswer } from "./RelationshipRoutes.ts"
 
-interface Needs
-  extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "follows" | "hydration" | "settings" | "remoteProfiles">
+interface Needs extends
+  Pick<
+    Deps,
+    "accounts" | "blocksAndMutes" | "calls" | "follows" | "groups" | "hydration" | "settings" | "remoteProfiles"
+  >
 {
   readonly relations: RelationStore["Service"]
 }
@@ -34,10 +38,16 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 type Read = (account: AccountId, query: PeopleQuery) => Effect.Effect<AccountPage, ApiError | StoreError>
 
-const pageOf = (deps: Needs, request: Request, account: AccountId, read: Read, viewer?: Account) =>
+const pageOf = (
+  deps: Needs,
+  request: Request,
+  account: AccountId,
+  read: Read,
+  readers: PeoplePages.Readers = { viewer: undefined }
+) =>
   Effect.flatMap(decodePage(request.fields), (paging) =>
     PeoplePages.page(deps, request, {
-      viewer,
+      ...readers,
       query: Input.cursorQuery(paging, pageDefault, pageMost),
       read: (query) => Effect.map(read(account, query), ({ accounts }) => accounts)
     }))
@@ -55,12 +65,18 @@ const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", r
         (owner.hideCollections && name !== "endorsements" && viewer?.id !== owner.id)
       const withoutPrivateGroups = viewer?.id !== owner.id
       if (isHidden || (yield* isBlocked(deps, viewer, owner.id))) return Answer.json([])
+      const isInsider = Groups.isPerson(owner)
+        ? viewer?.id === owner.id
+        : yield* GroupAccess.isMember(deps, viewer, owner.id)
       const { accounts, link } = yield* pageOf(
         deps,
         request,
         owner.id,
         (account, query) => read(account, { ...query, withoutPrivateGroups }),
-        (yield* seesAll(deps, viewer, owner)) ? undefined : viewer
+        {
+          viewer: (yield* seesAll(deps, viewer, owner)) ? undefined : viewer,
+          outsider: isInsider ? undefined : { id: viewer?.id }
+        }
       )
       return { ...Answer.json(accounts), link }
     }))

@@ -4,6 +4,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Limits from "@rookery/domain/Limits"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
@@ -107,6 +108,40 @@ describe("a profile", () => {
           )
         }
         assert.isFalse((yield* client.ok("GET", `/api/v1/accounts/${bob.id}`)).indexable)
+      })
+    ))
+
+  it.live("that hides its follows is in no list of another account for strangers, and leaves no gap there", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [ann, bob, eve] = yield* three(client)
+        const [shy, mona, stranger] = yield* Effect.forEach(["shy", "mona", "stranger"], client.signUp)
+        yield* (yield* StaffStore).setRole(BigInt(mona.id), "moderator")
+        const group = yield* client.ok("POST", "/api/x/groups", {
+          token: bob.token,
+          json: { username: "chess", visibility: "public" }
+        })
+        for (const person of [ann, shy, eve]) {
+          yield* act(client, person, bob, "follow")
+          yield* act(client, bob, person, "follow")
+          yield* act(client, bob, person, "endorse")
+          yield* client.ok("POST", `/api/x/groups/${group.id}/join`, { token: person.token })
+        }
+        yield* change(client, shy, { hide_collections: true })
+        const ofBob = ["followers", "following", "endorsements"].map((name) => `v1/accounts/${bob.id}/${name}`)
+        const ofGroup = [`v1/accounts/${group.id}/followers`, `x/groups/${group.id}/members`]
+        for (const [paths, knowing, others] of [
+          [ofBob, [bob, shy, mona], [ann, stranger, undefined]],
+          [ofGroup, [bob, shy, mona, ann], [stranger, undefined]]
+        ] as const) {
+          for (const path of paths) {
+            for (const viewer of [...knowing, ...others]) {
+              const page = yield* client.ok("GET", `/api/${path}?limit=2`, { token: viewer?.token })
+              assert.deepStrictEqual(ids(page), [eve.id, knowing.includes(viewer) ? shy.id : ann.id], path)
+            }
+          }
+        }
+        assert.strictEqual((yield* client.ok("GET", `/api/v1/accounts/${bob.id}`)).followers_count, 3)
       })
     ))
 
