@@ -107,6 +107,8 @@ export const ProfileEdited = Schema.Struct({
   _tag: Schema.tag("ProfileEdited"),
   accountId: Schema.String,
   isGroup: Schema.Boolean,
+  /** Whether only followers can see the change. 0.11 does not send it. */
+  isForFollowers: Schema.optionalKey(Schema.Boolean),
   by: Schema.String
 })
 

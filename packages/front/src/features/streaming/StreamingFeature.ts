@@ -7,6 +7,7 @@ import { NotificationPolicyStore } from "@rookery/store/notifications/Notificati
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
@@ -40,6 +41,7 @@ type Stores =
   | OAuthStore
   | PollStore
   | PostStore
+  | RelationStore
   | StreamEventStore
   | TimelineStore
 
@@ -58,6 +60,7 @@ export const make = (
       oauth: yield* OAuthStore,
       polls: yield* PollStore,
       posts: yield* PostStore,
+      relations: yield* RelationStore,
       streamEvents: yield* StreamEventStore
     }
     const startStreams: StartStreams = (authorize, forwarder, admission) =>

@@ -8,6 +8,7 @@ import type { ConversationStore } from "@rookery/store/conversations/Conversatio
 import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { PollStore } from "@rookery/store/polls/PollStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Exit, type Scope } from "effect"
@@ -74,6 +75,7 @@ interface Needs extends
   readonly notifications: NotificationStore["Service"]
   readonly oauth: OAuthStore["Service"]
   readonly polls: PollStore["Service"]
+  readonly relations: RelationStore["Service"]
   readonly posts: PostStore["Service"]
   readonly streamEvents: StreamEventStore["Service"]
   readonly unreadCounts: UnreadCounts
@@ -273,7 +275,7 @@ export const make = (
         bufferMax: socketBufferMax
       }),
       sendAccountChanged: yield* OtherDevices.start({ people: clients.people, bufferMax: socketBufferMax }),
-      sendProfileChanged: yield* EditedProfiles.start(clients.open, socketBufferMax),
+      sendProfileChanged: yield* EditedProfiles.start(deps.relations, clients.open, socketBufferMax),
       sendFiltersChanged: (account) =>
         Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }

@@ -119,3 +119,37 @@ it.live("a web app hears of edits of the profile or the group that it shows", ()
       assert.deepStrictEqual(counts(sockets, changed), [2, 1, 0, 0, 0, 0])
     })
   ))
+
+it.live("nobody hears of an edit across a block, and only followers of the pin of a followers-only post", () =>
+  withFronts(
+    2,
+    Effect.fnUntraced(function*([near, far]) {
+      const changed = "profile_changed"
+      const [ann, fan, stranger, blocked] = yield* Effect.forEach(["ann", "fan", "stranger", "blocked"], near.signUp)
+      yield* near.ok("POST", `/api/v1/accounts/${ann.id}/follow`, fan)
+      yield* near.ok("POST", `/api/v1/accounts/${blocked.id}/block`, ann)
+      const sockets = yield* Effect.forEach(
+        [fan, stranger, blocked],
+        Effect.fnUntraced(function*(person, i) {
+          const socket = yield* Streams.socket(
+            far.base,
+            "/api/v1/streaming?stream=user",
+            yield* logIn(person, "abc"[i])
+          )
+          socket.send({ type: "subscribe", stream: "user", profile: ann.id })
+          socket.send({ type: "ping" })
+          yield* Streams.events(socket, "pong", 1)
+          return socket
+        })
+      )
+      const [secret, open] = [yield* near.post(ann, "psst", { visibility: "private" }), yield* near.post(ann, "hello")]
+      for (const [i, path] of [`${secret.id}/pin`, `${secret.id}/unpin`, `${open.id}/pin`].entries()) {
+        yield* near.ok("POST", `/api/v1/statuses/${path}`, ann)
+        yield* Streams.events(sockets[0], changed, i + 1)
+      }
+      // Each answer follows the events that were sent before it.
+      for (const socket of sockets) socket.send({ type: "ping" })
+      yield* Effect.forEach(sockets, (socket) => Streams.events(socket, "pong", 2))
+      assert.deepStrictEqual(counts(sockets, changed), [3, 1, 0])
+    })
+  ))

@@ -1,10 +1,13 @@
 /** Sends `profile_changed` to the web apps that show a person's or a group's page, after an edit of its profile or pins. */
+import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
 import type { ProfileEdited } from "@rookery/protocol/BusMessages"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect, Latch, type Scope } from "effect"
 import * as Invalidations from "../../../cache/Invalidations.ts"
 import type { Deps } from "../../../Deps.ts"
+import type { Answer } from "../../../http/Answer.ts"
 import type { Request, Route } from "../../../http/Route.ts"
 import * as Client from "../Client.ts"
 import * as Frames from "../Frames.ts"
@@ -25,19 +28,24 @@ const groupPatterns = ["", "/avatar", "/header", "/pins/:status", "/important/:s
 /** `source` has private settings, such as the language of new posts. Nobody else may learn when they change. */
 const isPrivate = ({ fields, files }: Request): boolean => files.size === 0 && Object.keys(fields).join() === "source"
 
+/** The routes for pins answer with the post. */
+const isForFollowers = ({ pattern }: Route, { body }: Answer): boolean =>
+  pattern.startsWith("/api/v1/statuses/") && JSON.parse(Buffer.from(body).toString()).visibility === "private"
+
 /** Tells all fronts of a successful edit. */
 export const announceEdits = (deps: Pick<Deps, "bus">) => (route: Route): Route => {
   const isGroup = groupPatterns.includes(route.pattern)
   return route.method === "GET" || !(isGroup || ownPatterns.includes(route.pattern)) ? route : {
     ...route,
     handle: (request) =>
-      Effect.tap(route.handle(request), () => {
+      Effect.tap(route.handle(request), (answer) => {
         if (isPrivate(request)) return Effect.void
         const by = String(request.identity?.account?.id)
         return Invalidations.publish(deps, {
           _tag: "ProfileEdited",
           accountId: isGroup ? request.params[0]! : by,
           isGroup,
+          isForFollowers: isForFollowers(route, answer),
           by
         })
       })
@@ -51,23 +59,43 @@ const gatherMillis = 1_000
 
 /** Returns the function that takes the announcements. */
 export const start = Effect.fnUntraced(function*(
+  relations: RelationStore["Service"],
   open: ReadonlySet<Client.Client>,
   bufferMax: number
 ): Effect.fn.Return<(edit: Edit) => void, never, Scope.Scope> {
-  /** The last editor, by the id of a person or by the key of a group's stream. That stream checks who may read the group. */
-  let editors = new Map<string, string>()
+  /** The last edit, by the id of a person or by the key of a group's stream. That stream checks who may read the group. */
+  let edits = new Map<string, Edit>()
   const due = Latch.makeUnsafe(false)
 
-  const tellViewers = Effect.suspend(() => {
-    const edited = editors
-    editors = new Map()
-    return AllStreams.forEach(open, (client) => {
+  const tellViewers = Effect.gen(function*() {
+    const edited = edits
+    edits = new Map()
+    const told = new Set<Client.Client>()
+    const visitors: Array<{ readonly client: Client.Client; readonly edit: Edit }> = []
+    yield* AllStreams.forEach(open, (client) => {
       if (!client.isWebApp) return
-      // The editor's web apps know of the edit already.
-      const isNews = (shown: string): boolean => edited.has(shown) && edited.get(shown) !== String(client.account.id)
-      if ([client.profile ?? "", ...Subscriptions.streamsOf(client)].some(isNews)) {
-        Client.send(client, Frames.profileChanged, "user", bufferMax)
+      for (const shown of [client.profile ?? "", ...Subscriptions.streamsOf(client)]) {
+        const edit = edited.get(shown)
+        // The editor's web apps know of the edit already.
+        if (edit === undefined || edit.by === String(client.account.id)) continue
+        if (edit.isGroup) told.add(client)
+        else visitors.push({ client, edit })
       }
+    })
+    for (const [{ accountId, isForFollowers }, some] of Map.groupBy(visitors, ({ edit }) => edit)) {
+      const rows = yield* relations.between(
+        AccountId.make(BigInt(accountId)),
+        some.map(({ client }) => client.account.id)
+      )
+      const allowed = new Set(
+        rows.filter((row) => !row.blocking && !row.blockedBy && (isForFollowers !== true || row.followedBy)).map((
+          { id }
+        ) => id)
+      )
+      for (const { client } of some) if (allowed.has(client.account.id)) told.add(client)
+    }
+    yield* AllStreams.forEach(told, (client) => {
+      if (open.has(client)) Client.send(client, Frames.profileChanged, "user", bufferMax)
     })
   })
   yield* Jobs.start(
@@ -75,10 +103,12 @@ export const start = Effect.fnUntraced(function*(
     Effect.delay(tellViewers, gatherMillis)
   )
 
-  return ({ accountId, by, isGroup }) => {
-    const id = Snowflake.parse(accountId)
+  return (edit) => {
+    const id = Snowflake.parse(edit.accountId)
     if (id === undefined) return
-    editors.set(isGroup ? StreamNames.ofGroup(id) : accountId, by)
+    const shown = edit.isGroup ? StreamNames.ofGroup(id) : edit.accountId
+    const earlier = edits.get(shown) ?? edit
+    edits.set(shown, { ...edit, isForFollowers: edit.isForFollowers === true && earlier.isForFollowers === true })
     due.openUnsafe()
   }
 })
