@@ -39,6 +39,12 @@ const recheckMillis = [5_000, 35_000]
 /** The time until a list is read again, if a datacenter was unavailable while it was read. */
 const partialRecheckMillis = 30_000
 
+/** No event comes when an author is deleted or suspended, or blocks or removes the reader. So the list is read this often. */
+const steadyRecheckMillis = 45_000
+
+/** A post from the stream stays this long although the timeline lacks it, since its delivery may still be under way. */
+const arrivalMillis = 10_000
+
 export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, postsMax }: Sizes) => {
   const route = feed === undefined ? "/api/v1/timelines/home" : "/api/x/feeds/{name}/statuses"
   const deleted = new Set<string>()
@@ -46,22 +52,27 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
   /** The times at which the list must be read again. */
   let rechecks: Array<number> = []
 
+  /** When the stream brought each post, for recent posts. */
+  const arrivals = new Map<string, number>()
+
   const isAlive = ({ id, reblog }: Status): boolean => !deleted.has(id) && !deleted.has(reblog?.id ?? id)
 
   /** Reads posts below `below`, until it has `count` of them, or has reached `downTo`. */
   const read = async (below: bigint | undefined, count: number, downTo: bigint, signal: AbortSignal) => {
     const posts: Array<Status> = []
     let floor = below
+    let isPartial = false
     for (let requests = 1;; requests++) {
       const query = { limit: Math.min(count - posts.length, limitMax), max_id: floor?.toString() }
       const received = await send("get", route, { path: { name: feed?.name }, query, signal })
       signal.throwIfAborted()
       posts.push(...(received.data as Array<Status>).filter(isAlive))
       floor = BigInt(new URLSearchParams(Transport.nextQueryOf(received)).get("max_id") ?? 0)
-      if (received.headers.has("x-rookery-partial") && rechecks.length === 0) {
+      isPartial ||= received.headers.has("x-rookery-partial")
+      if (isPartial && rechecks.length === 0) {
         rechecks.push(Date.now() + partialRecheckMillis)
       }
-      if (floor <= downTo || posts.length >= count || requests === requestsMax) return { posts, floor }
+      if (floor <= downTo || posts.length >= count || requests === requestsMax) return { posts, floor, isPartial }
     }
   }
 
@@ -90,14 +101,18 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
       const { floor, posts } = await read(list.floor, Math.min(pageSize, postsMax - list.posts.length), 0n, signal)
       list = PostList.add({ posts: list.posts, floor }, posts, postsMax)
     },
-    /** Only adds posts: the stream may have brought some that the timeline does not have yet. */
+    /** Adds the posts that the list lacks, and removes those that have left the timeline. */
     recheckIfDue: async (signal: AbortSignal): Promise<void> => {
       const [due = Infinity, ...later] = rechecks
       if (Date.now() < due) return
       rechecks = later
       try {
-        const { posts } = await read(undefined, postsMax, list.floor, signal)
+        for (const [id, at] of arrivals) if (Date.now() - at > arrivalMillis) arrivals.delete(id)
+        const { floor, isPartial, posts } = await read(undefined, postsMax, list.floor, signal)
+        const present = new Set(posts.map(({ id }) => id))
+        list = PostList.filter(list, ({ id }) => isPartial || BigInt(id) < floor || present.has(id) || arrivals.has(id))
         list = PostList.add(list, posts, postsMax)
+        if (rechecks.length === 0) rechecks.push(Date.now() + steadyRecheckMillis)
       } catch (error) {
         rechecks.unshift(due)
         throw error
@@ -105,8 +120,11 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
     },
     /** Ignores events of other names. */
     apply: ({ data, event }: ServerEvent): void => {
-      if (event === "update") list = PostList.add(list, [JSON.parse(data) as Status].filter(isAlive), postsMax)
-      else if (event === "status.update") replace(JSON.parse(data))
+      if (event === "update") {
+        const post = JSON.parse(data) as Status
+        arrivals.set(post.id, Date.now())
+        list = PostList.add(list, [post].filter(isAlive), postsMax)
+      } else if (event === "status.update") replace(JSON.parse(data))
       else if (event === "delete") remove(data)
     },
     /** Call it after `apply`. A post that is gone stays until the event of its deletion. */

@@ -32,8 +32,11 @@ export const replace = (list: PostList, post: Status): PostList => {
   return { posts, floor: list.floor }
 }
 
-/** Removes a post, and its reposts. */
-export const remove = (list: PostList, id: string): PostList => {
-  const posts = list.posts.filter((post) => post.id !== id && post.reblog?.id !== id)
+export const filter = (list: PostList, stays: (post: Status) => boolean): PostList => {
+  const posts = list.posts.filter(stays)
   return posts.length === list.posts.length ? list : { posts, floor: list.floor }
 }
+
+/** Removes a post, and its reposts. */
+export const remove = (list: PostList, id: string): PostList =>
+  filter(list, (post) => post.id !== id && post.reblog?.id !== id)

@@ -108,6 +108,22 @@ it("finds posts that were still being delivered when the stream began, or that a
   assert.lengthOf(server.cursors, 1, "the stream stays open meanwhile")
 })
 
+it("drops within a minute what has left the timeline without an event, but trusts no partial page", async () => {
+  const { emit, home, server, shows } = await setUp([9, 8, 7, 6], { pageSize: 3 })
+  await pass(200_000)
+  const [kept] = home.getSnapshot().posts
+  Object.assign(server, { ids: [9, 6], headers: { "x-rookery-partial": "true" } })
+  await pass(60_000)
+  shows(9, 8, 7)
+  server.headers = {}
+  await emit("update", postOf(10))
+  await pass(60_000)
+  shows(9)
+  assert.strictEqual(home.getSnapshot().posts[0], kept)
+  await home.loadMore()
+  shows(9, 6)
+})
+
 it("holds no more than its limit, and pages without a gap when there is room again", async () => {
   const { emit, home, server, shows } = await setUp([9, 8, 7], { postsMax: 3 })
   for (const id of [10, 11]) await emit("update", postOf(id))
@@ -121,6 +137,7 @@ it("holds no more than its limit, and pages without a gap when there is room aga
 
 it("resumes a silent stream by the cursor of its last whole event, and closes the stream at the end", async () => {
   const { emit, server, shows, unsubscribe, write } = await setUp([9])
+  server.ids = [10, 9]
   await emit("update", postOf(10))
   write('id: cut\nevent: update\ndata: {"id":')
   await pass(78_000)
