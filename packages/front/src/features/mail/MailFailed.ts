@@ -50,8 +50,12 @@ export const withoutRecipient = (text: string, to: string): string => {
 /** Enhanced status codes about one address, its full mailbox, or the DNS of its domain (RFC 3463). */
 const aboutAddress = /^[0-9]{3}[ -][45]\.(1\.(1|2|3|6|10)|2\.2|4\.4) /
 
-/** Whether a refusal says itself that it concerns only its recipient. */
-export const blamesAddress = (error: SmtpError): boolean => isFinal(error) || aboutAddress.test(error.response ?? "")
+/**
+ * Whether a refusal says itself that it concerns only its recipient. After `RCPT TO`, the same codes can mean the
+ * sender: Microsoft 365 answers a mail with `554 5.2.2` if the sender's mailbox is full.
+ */
+export const blamesAddress = (error: SmtpError): boolean =>
+  error.command === "RCPT TO" && (isFinal(error) || aboutAddress.test(error.response ?? ""))
 
 /** The library's codes for a failure of the mail, and not of the connection. */
 const mailCodes: ReadonlyArray<string | undefined> = ["EENVELOPE", "EMESSAGE", "ESTREAM"]

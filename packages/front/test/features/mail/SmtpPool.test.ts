@@ -120,11 +120,12 @@ it.live("a refusal names its step, unless its code blames the address", () =>
       ["mail", "421 4.7.0 Try again later", "message"],
       ["mail", "432 4.3.2 Concurrent connections limit exceeded.", "message"],
       ["mail", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "message"],
+      ["mail", "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException", "message"],
+      ["mail", "550 5.1.1 No such user", "message"],
       ["recipient", "550 5.1.1 No such user", undefined],
       ["recipient", "452 4.2.2 The email account that you tried to reach is over quota.", undefined],
       ["recipient", "450 4.1.1 Recipient address rejected: unverified address: host said: 450 rate limit", undefined],
-      ["recipient", "450 4.1.2 <Throttle@ratelimit.example>: Domain ratelimit.example not found", undefined],
-      ["mail", "550 5.1.1 No such user", undefined]
+      ["recipient", "450 4.1.2 <Throttle@ratelimit.example>: Domain ratelimit.example not found", undefined]
     ] as const
     for (const [n, [rule, answer, step]] of cases.entries()) {
       rules[rule] = () => answer
