@@ -28,10 +28,7 @@ const texts = (statuses: ReadonlyArray<{ readonly content: string }>): Array<str
   statuses.map(({ content }) => content.replaceAll(/<[^>]*>/g, ""))
 
 const picture = (client: Client, by: Someone) =>
-  Effect.gen(function*() {
-    const { body } = yield* upload(client, by, yield* bytesOf(drawn(40, 30).png()))
-    return body.id as string
-  })
+  Effect.flatMap(bytesOf(drawn(40, 30).png()), (png) => Effect.map(upload(client, by, png), ({ body }) => body.id))
 
 const changes = (client: Client, ann: Someone, bob: Someone) =>
   Effect.gen(function*() {
@@ -78,10 +75,7 @@ const changes = (client: Client, ann: Someone, bob: Someone) =>
       422,
       "the picture is taken"
     )
-    yield* Effect.flatMap(
-      SqlClient.SqlClient,
-      (sql) => sql`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`
-    )
+    yield* (yield* SqlClient.SqlClient)`UPDATE media SET expires_at = now() WHERE expires_at IS NOT NULL`
     yield* sweepMedia
     assert.deepStrictEqual(yield* client.ok("DELETE", one, { token: ann.token }), {})
     assert.deepStrictEqual(
@@ -319,8 +313,7 @@ describe("an edit of a scheduled post", () => {
       const edit = (json: object) => client.call("PUT", `${path}/${expected.id}`, { token: ann.token, json })
       for (const json of [
         { visibility: "private", quote_approval_policy: "nobody" },
-        { spoiler_text: "cw" },
-        { sensitive: true },
+        { spoiler_text: "cw", sensitive: true },
         { language: "de" },
         { custom: { km: 5 } },
         { reply_policy: "nobody" },
@@ -346,6 +339,21 @@ describe("an edit of a scheduled post", () => {
         yield* Effect.forEach(edits, (json) => call("PUT", json), { concurrency: "unbounded" })
         assert.deepInclude((yield* call("GET")).params, { text: "two", visibility: "private", language: "de" })
       }
+    })))
+
+  it.live("may repeat the post's time, however near that is", () =>
+    withFront(Effect.fnUntraced(function*(client) {
+      const [ann, sql] = [yield* client.signUp("ann"), yield* SqlClient.SqlClient]
+      const { body: { id } } = yield* schedule(client, ann, "one", inMillis(day))
+      const edit = (json: object) => client.call("PUT", `${path}/${id}`, { token: ann.token, json })
+      const scheduled_at = inMillis(240_000)
+      yield* sql`UPDATE scheduled_posts SET scheduled_at = ${new Date(scheduled_at)}`
+      const { body, status } = yield* edit({ status: "two", scheduled_at })
+      assert.deepStrictEqual([status, body.params?.text, body.scheduled_at], [200, "two", scheduled_at])
+      assert.strictEqual((yield* edit({ status: "three", scheduled_at: inMillis(250_000) })).status, 422)
+      // For a post that has failed, a time asks for another attempt.
+      yield* sql`UPDATE scheduled_posts SET attempt_at = NULL`
+      assert.strictEqual((yield* edit({ scheduled_at })).status, 422)
     })))
 
   it.live("is refused while the post is being published, which stays in the list", () =>

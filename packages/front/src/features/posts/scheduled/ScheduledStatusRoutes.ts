@@ -128,7 +128,9 @@ const edit = (deps: Needs) =>
       const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, content.status) : undefined
       if (draft !== undefined && "status" in draft) return draft
       yield* deps.reader.threads.check(me.id, draft ?? post.draft)
-      const time = scheduled_at ? timeOf(deps, scheduled_at) : undefined
+      const wanted = scheduled_at ? timeOf(deps, scheduled_at) : undefined
+      // Apps send the unchanged time along. For a post that has failed, any time asks for another attempt.
+      const time = wanted?.scheduledAt === post.scheduledAt && post.failure === undefined ? undefined : wanted
       return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, { basis: post.draft, draft, time }))
     }).pipe(Effect.retry({ times: editRetriesMax, while: (error) => error === reasons.Outdated })))
 
