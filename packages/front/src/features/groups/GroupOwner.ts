@@ -109,6 +109,9 @@ const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command
     deps.blocksAndMutes.drop(command.account)
     deps.hydration.dropAccount(group)
   } else if (command._tag === "SetRole") {
+    // `setRole` takes the role `member` for anybody, since removals and invitations clear roles with it.
+    const [known] = yield* deps.store.memberships(command.account, [group])
+    if (known?.state !== "member") return yield* refuse(roleRefusals.NotMember, "cannot_appoint")
     yield* setRole(deps, group, command.account, command.role, command.isTemporary)
   } else if (command._tag === "Pin") {
     const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)

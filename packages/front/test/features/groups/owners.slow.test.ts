@@ -126,3 +126,19 @@ it.live("a group whose last owner cannot act passes to its oldest moderator, or 
     yield* sweepGroups(sql)
     assert.strictEqual((yield* group.ok(di, "GET")).membership.role, "owner")
   })))
+
+it.live("only a member gets a role, even that of a plain member", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const [owner, ann] = yield* Effect.forEach(["olga", "ann"], client.signUp)
+    const group = yield* Groups.make(client, owner, "guild", { joining: "approval" })
+    const appoint = (role: string) => group.call(owner, "PUT", `/members/${ann.id}`, { role })
+    for (const step of [Effect.void, group.ok(ann, "POST", "/join")]) {
+      yield* step
+      for (const role of ["member", "moderator", "owner"]) {
+        const { body, status } = yield* appoint(role)
+        assert.deepStrictEqual([status, body.error?.includes("Only members")], [422, true], role)
+      }
+    }
+    yield* group.ok(owner, "POST", `/requests/${ann.id}/admit`)
+    assert.strictEqual((yield* appoint("member")).status, 200)
+  })))
