@@ -199,7 +199,8 @@ export const fileParsers: ReadonlyArray<FileParser> = [
       hex("00000006060502000180", "000000031c0102", "00000003650102"),
       hex("7fffffff06", "0601c4", "0408b500314741393403", "05020000", "ff", "80")
     ],
-    read: (bytes) => H264.withoutUserData(bytes, 4)
+    read: (bytes) => H264.withoutUserData(bytes, 4),
+    refusals: ["NotAClip"]
   },
   {
     name: "FLAC",

@@ -2,6 +2,7 @@
  * Removes user data from packets of H.264 (ITU-T H.264), where cameras may put a place or a serial number. Filler of
  * the same size takes its place, so the index of a finished file stays valid. No I/O.
  */
+import * as Converter from "./Converter.ts"
 
 /** What h264Thread.ts edits. */
 export interface Task {
@@ -92,14 +93,33 @@ const writeMessages = (content: Buffer, kept: ReadonlyArray<Buffer>): void => {
   content[end] = endMark
 }
 
-/** Returns a copy of a packet of MP4, in which `lengthBytes` bytes before each NAL unit state its length. */
+const startCode = Buffer.of(0, 0, 1)
+
+/** Yields views of a packet's units. Some encoders put several behind one length, with start codes between them. */
+function* unitsOf(packet: Buffer, lengthBytes: number): Generator<Buffer> {
+  for (let at = 0; at + lengthBytes < packet.length;) {
+    const start = at + lengthBytes
+    at = start + packet.readUIntBE(at, lengthBytes)
+    if (at > packet.length) throw Converter.damaged()
+    for (let rest = packet.subarray(start, at); rest.length > 0;) {
+      const found = rest.indexOf(startCode)
+      const end = found === -1 ? rest.length : found
+      // Zeros after a unit are padding.
+      yield rest.subarray(0, rest.subarray(0, end).findLastIndex((byte) => byte !== 0) + 1)
+      rest = rest.subarray(end + startCode.length)
+    }
+  }
+}
+
+/**
+ * Returns a copy of a packet of MP4, in which `lengthBytes` bytes before each NAL unit state its length. Throws
+ * `NotAClip` if a length is wrong, since pictures could then be taken for user data.
+ */
 export const withoutUserData = (packet: Uint8Array, lengthBytes: number): Buffer => {
   const copy = Buffer.from(packet)
   let hasSlice = false
-  for (let at = 0; at + lengthBytes < copy.length;) {
-    const [start, length] = [at + lengthBytes, copy.readUIntBE(at, lengthBytes)]
-    const [type, content] = [copy[start]! & 0x1f, copy.subarray(start + 1, start + length)]
-    at = start + length
+  for (const unit of unitsOf(copy, lengthBytes)) {
+    const [type, content] = [unit[0]! & 0x1f, unit.subarray(1)]
     if (content.length === 0 || neededUnits.has(type)) continue
     if (type > 0 && type <= units.lastSlice) hasSlice = true
     else if (type === units.supplemental) {
@@ -107,10 +127,10 @@ export const withoutUserData = (packet: Uint8Array, lengthBytes: number): Buffer
       if (kept !== undefined) writeMessages(content, kept)
     } else if (hasSlice) {
       // Filler units may only follow a frame's slices, and supplemental ones only precede them.
-      copy[start] = units.filler
+      unit[0] = units.filler
       content.fill(0xff)[content.length - 1] = endMark
     } else {
-      copy[start] = units.supplemental
+      unit[0] = units.supplemental
       writeMessages(content, [])
     }
   }

@@ -47,3 +47,25 @@ it("filler takes exactly the place of user data of any size", () => {
     assert.deepStrictEqual([...result.subarray(at)], [0x80], `${size} bytes`)
   }
 })
+
+const userData = Buffer.of(6, 5, 4, ...Buffer.from("Home"), 0x80)
+const filler = Buffer.of(6, 3, 4, 0xff, 0xff, 0xff, 0xff, 0x80)
+const slice = Buffer.of(0x65, 0x88, 0x84, 0, 0, 3, 1, 0x21)
+
+it("units that share one length lose their user data, and keep their pictures", () => {
+  const delimiter = Buffer.of(9, 0xf0)
+  for (const startCode of [Buffer.of(0, 0, 1), Buffer.of(0, 0, 0, 1)]) {
+    for (const before of [[], [delimiter], [slice]]) {
+      const packetWith = (message: Buffer) => {
+        const joined = Buffer.concat([...before, message, slice].flatMap((unit) => [startCode, unit]).slice(1))
+        return Buffer.concat([words(joined.length), joined])
+      }
+      assert.deepStrictEqual(H264.withoutUserData(packetWith(userData), 4), packetWith(filler))
+    }
+  }
+})
+
+it("a packet whose lengths are wrong is refused, since its pictures cannot be told from user data", () => {
+  const withoutLengths = Buffer.concat([words(1), userData, words(1), slice])
+  expect(() => H264.withoutUserData(withoutLengths, 4)).toThrow("damaged")
+})
