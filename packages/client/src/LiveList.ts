@@ -42,8 +42,11 @@ const partialRecheckMillis = 30_000
 /** No event comes when an author is deleted or suspended, or blocks or removes the reader. So the list is read this often. */
 const steadyRecheckMillis = 45_000
 
+/** A long list is read less often, so that it takes at most about a tenth of a token's rate limit. */
+const millisPerRequest = 9_000
+
 /** A post from the stream stays this long although the timeline lacks it, since its delivery may still be under way. */
-const arrivalMillis = 10_000
+const arrivalMillis = 30_000
 
 export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, postsMax }: Sizes) => {
   const route = feed === undefined ? "/api/v1/timelines/home" : "/api/x/feeds/{name}/statuses"
@@ -112,7 +115,12 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
         const present = new Set(posts.map(({ id }) => id))
         list = PostList.filter(list, ({ id }) => isPartial || BigInt(id) < floor || present.has(id) || arrivals.has(id))
         list = PostList.add(list, posts, postsMax)
-        if (rechecks.length === 0) rechecks.push(Date.now() + steadyRecheckMillis)
+        const isAwaited = list.posts.some(({ id }) => arrivals.has(id) && !present.has(id))
+        const pause = Math.max(
+          isAwaited ? arrivalMillis : steadyRecheckMillis,
+          Math.ceil(list.posts.length / limitMax) * millisPerRequest
+        )
+        if (rechecks.length === 0) rechecks.push(Date.now() + pause)
       } catch (error) {
         rechecks.unshift(due)
         throw error

@@ -1,6 +1,7 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
 import { load } from "@rookery/config/Load"
 import * as Paths from "@rookery/config/Paths"
+import * as Copy from "@rookery/store/backup/Copy"
 import { markRestored, mustRejoin } from "@rookery/store/backup/Restored"
 import { checkShardCount } from "@rookery/store/db/Migrate"
 import { Console, Effect, Option } from "effect"
@@ -142,7 +143,9 @@ const restoreChecked = Effect.fnUntraced(
       const { header: { createdAt }, path } = checked
       const command = `${(yield* ServerText.command).rookery} restore`
       yield* Choice.requireMade({ command, address: path, flags }, { path, createdAt })
-      const asCopyIn = flags.asCopy ? yield* CopyMedia.claim(yield* findMedia(yield* load)) : undefined
+      // A damaged database must not prevent the restore.
+      const isCopy = flags.asCopy || (yield* Effect.orElseSucceed(Copy.isCopy, () => false))
+      const asCopyIn = isCopy ? yield* CopyMedia.claim(yield* findMedia(yield* load)) : undefined
       const saved = yield* Replaced.save(checked)
       const { leftOut } = yield* Replaced.withUndoFile(
         saved?.file,
@@ -150,6 +153,12 @@ const restoreChecked = Effect.fnUntraced(
       )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
+      if (isCopy) {
+        yield* Console.log(
+          "this server is a copy: it sends no mail or push, and makes no nightly backups. For a real server, restore the " +
+            "original's backup into an empty database"
+        )
+      }
       yield* Replaced.printOwnDeletions(saved)
       yield* printWithNextStep("restored", missing.length === 0)
       for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)

@@ -130,10 +130,12 @@ describe("a profile", () => {
         yield* change(client, shy, { hide_collections: true })
         const ofBob = ["followers", "following", "endorsements"].map((name) => `v1/accounts/${bob.id}/${name}`)
         const ofGroup = [`v1/accounts/${group.id}/followers`, `x/groups/${group.id}/members`]
-        for (const [paths, knowing, others] of [
-          [ofBob, [bob, shy, mona], [ann, stranger, undefined]],
-          [ofGroup, [bob, shy, mona, ann], [stranger, undefined]]
-        ] as const) {
+        for (
+          const [paths, knowing, others] of [
+            [ofBob, [bob, shy, mona], [ann, stranger, undefined]],
+            [ofGroup, [bob, shy, mona, ann], [stranger, undefined]]
+          ] as const
+        ) {
           for (const path of paths) {
             for (const viewer of [...knowing, ...others]) {
               const page = yield* client.ok("GET", `/api/${path}?limit=2`, { token: viewer?.token })

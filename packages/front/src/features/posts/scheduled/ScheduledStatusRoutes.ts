@@ -122,7 +122,9 @@ const edit = (deps: Needs) =>
       const id = yield* idOf(request)
       const { scheduled_at, ...content } = yield* StatusInput.decodeStatus(request.fields)
       const post = yield* deps.scheduledPosts.find(me.id, id)
-      const hasContent = Object.keys(content).some((name) => !ignoredInEdits.includes(name))
+      const hasContent = Object.entries(content).some(([name, value]) =>
+        !ignoredInEdits.includes(name) && !(name === "status" && value === null)
+      )
       if (post === undefined || !(hasContent || scheduled_at)) return yield* answer(deps, post)
       if (!hasContent) yield* GroupInput.checkScheduled(post)
       const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, content.status) : undefined

@@ -4,7 +4,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
 import type { ProfileEdited } from "@rookery/protocol/BusMessages"
 import type { RelationStore } from "@rookery/store/relations/RelationStore"
-import { Effect, Latch, type Scope } from "effect"
+import { Array as Arrays, Effect, Latch, type Scope } from "effect"
 import * as Invalidations from "../../../cache/Invalidations.ts"
 import type { Deps } from "../../../Deps.ts"
 import type { Answer } from "../../../http/Answer.ts"
@@ -57,6 +57,9 @@ type Edit = typeof ProfileEdited.Type
 /** The edits of this time cause one pass over the open streams. */
 const gatherMillis = 1_000
 
+/** The limit of `RelationStore.between`. */
+const visitorsPerStatement = 1_000
+
 /** Returns the function that takes the announcements. */
 export const start = Effect.fnUntraced(function*(
   relations: RelationStore["Service"],
@@ -83,10 +86,10 @@ export const start = Effect.fnUntraced(function*(
       }
     })
     for (const [{ accountId, isForFollowers }, some] of Map.groupBy(visitors, ({ edit }) => edit)) {
-      const rows = yield* relations.between(
-        AccountId.make(BigInt(accountId)),
-        some.map(({ client }) => client.account.id)
-      )
+      const rows = (yield* Effect.forEach(
+        Arrays.chunksOf(some.map(({ client }) => client.account.id), visitorsPerStatement),
+        (ids) => relations.between(AccountId.make(BigInt(accountId)), ids)
+      )).flat()
       const allowed = new Set(
         rows.filter((row) => !row.blocking && !row.blockedBy && (isForFollowers !== true || row.followedBy)).map((
           { id }
