@@ -20,7 +20,7 @@ it("no source repeats work by itself, unless it has a reason here", () => {
     "packages/store/src/db/Blockers.ts": "only during the start",
     "cluster/src/demo/cells/Traffic.ts": "the demo's clients, which are outside of any server",
     "cluster/src/demo/cells/Viral.ts": "the same, within one command",
-    "cluster/src/backup/restore/Rehearsal.ts": "watches the disk within one command",
+    "cluster/src/backup/restore/Scratch.ts": "watches the disk within one command",
     "packages/testkit/src/caches/Caches.ts": "within the audit of a test",
     "cluster/src/local/CellNats.ts": "keeps a child process, whose failure ends the program",
     "packages/front/src/features/mail/Delivery.ts": "within one delivery"

@@ -53,7 +53,7 @@ export const sanctions: Texts["sanctions"] = {
     owner: "你现在是本站站长"
   },
   groupDeleted: (name: string) => `你的群组 ${name} 已被删除`,
-  broughtBack: (day: string) => `你的账号已从 ${day} 的备份中恢复。请检查你的密码、屏蔽列表和关注者`,
+  broughtBack: (day: string) => `你的账号已从 ${day} 的备份中恢复。请检查你的密码、屏蔽列表和粉丝`,
   appeals: { pending: "申诉正在等待处理", approved: "申诉已通过", rejected: "申诉已被驳回" },
   title: "账号状态",
   none: "没有警告或处罚",
