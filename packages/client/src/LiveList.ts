@@ -75,7 +75,9 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
       if (isPartial && rechecks.length === 0) {
         rechecks.push(Date.now() + partialRecheckMillis)
       }
-      if (floor <= downTo || posts.length >= count || requests === requestsMax) return { posts, floor, isPartial }
+      if (floor <= downTo || posts.length >= count || requests === requestsMax) {
+        return { posts, floor, isPartial, requests }
+      }
     }
   }
 
@@ -108,19 +110,18 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
     recheckIfDue: async (signal: AbortSignal): Promise<void> => {
       const [due = Infinity, ...later] = rechecks
       if (Date.now() < due) return
-      rechecks = later
+      rechecks = [...later]
       try {
         for (const [id, at] of arrivals) if (Date.now() - at > arrivalMillis) arrivals.delete(id)
-        const { floor, isPartial, posts } = await read(undefined, postsMax, list.floor, signal)
+        const { floor, isPartial, posts, requests } = await read(undefined, postsMax, list.floor, signal)
         const present = new Set(posts.map(({ id }) => id))
         list = PostList.filter(list, ({ id }) => isPartial || BigInt(id) < floor || present.has(id) || arrivals.has(id))
         list = PostList.add(list, posts, postsMax)
         const isAwaited = list.posts.some(({ id }) => arrivals.has(id) && !present.has(id))
-        const pause = Math.max(
-          isAwaited ? arrivalMillis : steadyRecheckMillis,
-          Math.ceil(list.posts.length / limitMax) * millisPerRequest
-        )
-        if (rechecks.length === 0) rechecks.push(Date.now() + pause)
+        if (later.length === 0) {
+          const pause = isPartial ? partialRecheckMillis : isAwaited ? arrivalMillis : steadyRecheckMillis
+          rechecks = [Date.now() + Math.max(pause, requests * millisPerRequest)]
+        }
       } catch (error) {
         rechecks.unshift(due)
         throw error

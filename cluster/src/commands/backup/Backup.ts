@@ -153,7 +153,7 @@ const restoreChecked = Effect.fnUntraced(
       )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
-      if (isCopy) {
+      if (yield* Copy.isCopy) {
         yield* Console.log(
           "this server is a copy: it sends no mail or push, and makes no nightly backups. For a real server, restore the " +
             "original's backup into an empty database"
