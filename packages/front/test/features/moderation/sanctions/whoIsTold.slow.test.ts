@@ -18,7 +18,7 @@ const words = (text) => text.trim().split(/\s+/)
 /** Each action of the log that the story below does not take. A new action belongs into the story, or into this list. */
 const otherActions = {
   toldByTheirFeature: words(`approve_sign_up reject_sign_up approve_batch invite_people reset_second_factors
-    send_password_reset save_announcement change_group rename_account`),
+    send_password_reset save_announcement change_group rename_account bring_back`),
   doneByThePersonOrTheirApp: words("delete_own_account delete_app_account"),
   toldToNobody: words(`delete_account delete_batch reject_batch vouch_batch confirm_email revoke_invitation
     read_group approve_trend reject_trend`),
