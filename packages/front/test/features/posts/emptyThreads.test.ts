@@ -1,6 +1,6 @@
 /** A thread without replies needs no statement, and any first reply ends that. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { readLog, wrongEntries } from "@rookery/testkit/caches/Caches"
@@ -40,7 +40,7 @@ const withThreads = (use, { auditsCaches } = { auditsCaches: true }) => {
       })
       const imported = (at, parent?) =>
         Effect.map(
-          sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, Snowflake.floorAt, [{
+          sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, PastIds.make(0, 0), [{
             externalId: `at ${at}`,
             author: BigInt(bob.id),
             at,

@@ -1,6 +1,6 @@
 /** What members share under default settings: presence, the audience of replies, hidden replies and failed posts. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as PostErasure from "@rookery/store/erasure/PostErasure"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import { Effect } from "effect"
@@ -93,7 +93,7 @@ it.live("an imported reply without a visibility is no wider than its parent", ()
       draft: { text: "Old", spoiler: "", sensitive: false, visibility: visibility ?? "public", language: null }
     })
     const write = (...lines) =>
-      sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, Snowflake.floorAt, lines))
+      sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, PastIds.make(0, 0), lines))
     yield* write(line("root", undefined, "private"))
     const { ids } = yield* write(line("a", "root"), line("b", "a"), line("c", "b", "public"), line("d", undefined))
     const posts = yield* Effect.forEach(ids, (id) => ann.ok("GET", `v1/statuses/${id}`))

@@ -1,6 +1,6 @@
 /** A reply to one's own reply to Eve counts as a reply to Eve. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -87,7 +87,7 @@ it.live("an import continues an answer, in the same batch or a later one", () =>
       draft: { text: "Old", spoiler: "", sensitive: false, visibility, language: null }
     })
     const write = (...lines) =>
-      sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, Snowflake.floorAt, lines))
+      sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, PastIds.make(0, 0), lines))
     yield* write(line(eve, "a"), line(bob, "b", "a"), line(bob, "c", "b"))
     yield* write(line(bob, "d", "c"), line(bob, "e", "d", "private"), line(bob, "f", "e"), line(eve, "g", "d"))
     const rows = yield* sql<{ id: string | null }>`SELECT reply_to_author::text AS id FROM posts ORDER BY posts.id`
