@@ -91,10 +91,24 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
       }, Effect.orDie)
       const links = losingAnswers(east.running().replication.links, (kind) => kind === "move-open")
       yield* Effect.flip(move(east, "sam", west, undefined, links, meanwhile))
+      assert.isNotNull((yield* named(west, "sam")).disabledAt)
       yield* move(east, "sam", west)
       const successor = yield* named(west, "sam")
       yield* hasRows(west, `group_removals WHERE account = ${successor.id}`, 1)
       yield* hasRows(west, `restrictions WHERE account = ${successor.id} AND suspended_at IS NOT NULL`, 1)
+    })
+  )
+
+  it.effect(
+    "gets no successor that can log in while it is being deleted",
+    Effect.fnUntraced(function*() {
+      const { east, signUp, west } = yield* Site
+      const { id } = yield* signUp(east, "dora")
+      const links = losingAnswers(east.running().replication.links, (kind) => kind === "move-create")
+      yield* Effect.flip(move(east, "dora", west, undefined, links))
+      // The time keeps the erasure from beginning.
+      yield* query(east, `INSERT INTO account_removals (account, tried_at) VALUES (${id}, now() + interval '1 day')`)
+      assert.match((yield* Effect.flip(move(east, "dora", west))).message, /dora is being deleted/)
     })
   )
 

@@ -82,12 +82,12 @@ export const renameFormer = (context: Step.MoveContext, move: Step.Move, usernam
     })
   )
 
-/** Lets the person use the successor. From now on the move writes none of their data. */
+/** Lets the person use the successor, unless they are suspended. From now on the move writes none of their data. */
 export const open = Step.make(
   MoveRequests.open,
   Effect.fnUntraced(function*({ invalidations, sql }, move) {
     if ((yield* Step.lockArrival(sql, move)).isOpen) return {}
-    yield* setSuspended(sql, move, false)
+    yield* setSuspended(sql, move, move.isSuspended)
     yield* sql`UPDATE account_moves SET finished = true, received = '' WHERE former = ${move.former}`
     invalidations.push(Step.accountsChanged(move), Step.relationsChanged([move.successor]))
     return {}
@@ -96,19 +96,13 @@ export const open = Step.make(
 
 /**
  * Applies the sanctions in force, and the limits of a newcomer, to the successor. Call it before the successor opens, and
- * again for sanctions that were imposed meanwhile. Both tables are replicated. Opening an account lifts its suspensions,
- * so these wait for the second call.
+ * again for sanctions that were imposed meanwhile. Both tables are replicated.
  */
-export const copyRestrictions = (
-  sql: SqlClient.SqlClient,
-  { former, successor }: Step.Move,
-  successorIs: "closed" | "open"
-) => sql`
+export const copyRestrictions = (sql: SqlClient.SqlClient, { former, successor }: Step.Move) => sql`
   WITH sanctioned AS (
     INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, created_at, ends_at)
     SELECT ${successor}, kind, actor, text, report, posts, rules, created_at, ends_at FROM sanctions s
-    WHERE account = ${former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true)
-      AND (kind <> 'suspend' OR ${successorIs === "open"}) AND NOT EXISTS (
+    WHERE account = ${former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true) AND NOT EXISTS (
       SELECT FROM sanctions c WHERE (c.account, c.kind, c.created_at) = (${successor}::bigint, s.kind, s.created_at))
   )
   INSERT INTO sign_ups (account, approved, confirmed, username, locale, invited_by, group_only, created_at)
@@ -127,7 +121,7 @@ export const closeFormer = (context: Step.MoveContext, move: Step.Move, username
       yield* sql`UPDATE invitations SET account = ${move.successor} WHERE account = ${move.former}`
       yield* sql`UPDATE login_methods SET handle = NULL WHERE account = ${move.former}`
       yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false, proven_email = NULL WHERE id = ${move.former}`
-      yield* copyRestrictions(sql, move, "open")
+      yield* copyRestrictions(sql, move)
       yield* References.copyGroupRemovals(sql, move)
       invalidations.push(Step.accountsChanged(move))
     })

@@ -112,7 +112,7 @@ const passUsernames = Effect.fnUntraced(function*(context: MoveContext, move: Mo
 
 /** Gives the successor everything that it needs before the person may use it. */
 const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { report, to }: Options) {
-  yield* Accounts.copyRestrictions(context.sql, move, "closed")
+  yield* Accounts.copyRestrictions(context.sql, move)
   yield* report("copying the profile, settings, blocks, lists and bookmarks")
   yield* OwnData.copy(context, move, to)
   for (const [datacenter, name] of context.datacenters.names.entries()) {
@@ -121,7 +121,10 @@ const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { rep
   }
   yield* report("moving follows")
   yield* Follows.moveFollowees(context, move, to)
-  yield* Accounts.open.at(context, to, move)
+  const suspensions = yield* context.sql`
+    SELECT FROM sanctions
+    WHERE account = ${move.successor} AND kind = 'suspend' AND lifted_at IS NULL AND coalesce(ends_at > now(), true)`
+  yield* Accounts.open.at(context, to, { ...move, isSuspended: suspensions.length > 0 })
 })
 
 /**
@@ -142,7 +145,10 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
   if (begun !== undefined && owner !== to) {
     return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
   }
-  // A move that has begun must end, since its last steps carry the suspension over.
+  if ((yield* sql`SELECT FROM account_removals WHERE account = ${account.id}`).length > 0) {
+    return yield* refuse(`${username} is being deleted`)
+  }
+  // A move that has begun must end, since it carries the suspension over.
   if (begun === undefined && account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)
 
   const email = (yield* (yield* AccountStore).credentials(account.username))?.email ?? null

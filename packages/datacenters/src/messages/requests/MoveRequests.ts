@@ -36,7 +36,8 @@ export const references = kind(
   { next: Schema.NullOr(Account) }
 )
 
-export const open = kind("move-open", move, {})
+/** `isSuspended` is true if the staff has suspended the person. */
+export const open = kind("move-open", { ...move, isSuspended: Schema.Boolean }, {})
 
 /** Accept follows in advance: those of the successor by `people`, and those of `people` by the successor. */
 export const acceptFollowers = kind("move-accept-followers", { ...move, people: pageOf(Account) }, {})
