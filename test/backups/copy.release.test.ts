@@ -49,6 +49,7 @@ it.live(
       yield* rookery(["restore", BACKUP_TO, "--as-copy"], 1, /needs a media store of its own/, sharing)
       yield* rookery(["restore", BACKUP_TO, "--as-copy"], 0, /restored/, copy)
       yield* rookery(["restore", BACKUP_TO, "--as-copy", "--replace", "--exact"], 0, /restored/, copy)
+      yield* rookery(["restore", BACKUP_TO, "--replace", "--exact"], 0, /this server is a copy/, copy)
       yield* rookery(["accounts", "delete", "ada"], 1, /is a copy.*has its media in \S+own/, sharing)
       yield* rookery(["start"], 1, /is a copy.*has its media in \S+own/, { ...sharing, PORT: "0", OPS_PORT: "0" })
       yield* rookery(["backups", "now"], 1, /is a copy/, copy)
@@ -62,6 +63,27 @@ it.live(
       yield* rookery(["accounts", "delete", "ada"], 0, /deleted/, copy)
       assert.isEmpty(inherited.requests)
       assert.deepStrictEqual(files(), before)
+    }),
+  900_000
+)
+
+it.live(
+  "a real server becomes a copy only on request, and the printed command undoes that",
+  () =>
+    Effect.gen(function*() {
+      const folder = yield* Program.folder
+      const [file, ofCopy] = [join(folder, "real.backup"), join(folder, "copy.backup")]
+      const [real, copy] = [commandOn(join(folder, "real")), commandOn(join(folder, "copy"))]
+      yield* makeToken({ DATA_DIR: join(folder, "real") }, "ada")
+      yield* real(["backup", file], 0, /wrote/)
+      yield* copy(["restore", file, "--as-copy"], 0, /this server is a copy/)
+      yield* copy(["backup", ofCopy], 0, /wrote/)
+      yield* real(["restore", ofCopy, "--replace", "--exact"], 1, /backup of a staging copy.*add --as-copy/)
+
+      yield* real(["restore", file, "--as-copy", "--replace", "--exact"], 0, /this server is a copy/)
+      const undo = join(folder, "real/before-restore", readdirSync(join(folder, "real/before-restore"))[0])
+      yield* real(["restore", "--replace", undo, "--exact"], 0, /restored/)
+      yield* real(["backups", "now"], 0, /wrote/, { BACKUP_TO: join(folder, "backups") })
     }),
   900_000
 )

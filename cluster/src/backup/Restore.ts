@@ -36,6 +36,7 @@ export interface Checked {
   /** The datacenter that made the backup. Undefined for a server without a topology. */
   readonly owner?: string | undefined
   readonly hasAccounts?: boolean
+  readonly isOfCopy?: boolean
 }
 
 export const requireKnownSchema = (path: string, { layout: { schema } }: BackupFile.Header) =>
@@ -47,16 +48,17 @@ export const requireKnownSchema = (path: string, { layout: { schema } }: BackupF
 export const check = Effect.fnUntraced(function*(from: string | Source, onStep: OnStep) {
   const path = typeof from === "string" ? from : from.name
   const source = typeof from === "string" ? undefined : from
-  let hasAccounts = false
+  let [hasAccounts, isOfCopy] = [false, false]
   const entries = yield* BackupFile.read(from, (share) => onStep("check", share)).pipe(
     Stream.tap((entry) => Effect.sync(() => hasAccounts ||= Preview.isOfAccounts(entry))),
+    Stream.tap((entry) => Effect.sync(() => isOfCopy ||= entry.kind === "rows" && Copy.hasMark(entry))),
     Stream.filter((entry) => entry.kind === "header" || (entry.kind === "rows" && entry.table === BackupOwner.table)),
     Stream.runCollect
   )
   const { header } = entries.find((entry) => entry.kind === "header")!
   yield* requireKnownSchema(path, header)
   const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
-  return { path, source, header, owner, hasAccounts } satisfies Checked
+  return { path, source, header, owner, hasAccounts, isOfCopy } satisfies Checked
 })
 
 /** Fails if the settings lack an encryption key of the backup. With `withoutKey`, returns the missing ids instead. */
@@ -128,13 +130,6 @@ const hintsAtLocks = (error: unknown): boolean =>
 /** A backup that is this fresh moves a server to another place, and nobody has cancelled a scheduled post meanwhile. */
 const MOVE_MS = 3_600_000
 
-/** A copy stays a copy when it is refreshed. A damaged database must not prevent the restore. */
-const placeOfReplacedCopy = SqlClient.SqlClient.use((sql) => sql.withTransaction(Copy.mediaPlace)).pipe(
-  Effect.catch((error) =>
-    Effect.as(Effect.logWarning("it cannot be read whether the database is a copy", error), undefined)
-  )
-)
-
 interface Options {
   /** Allows a database with data. A command asks the operator for that (restore/Choice.ts). */
   readonly replace: boolean
@@ -150,10 +145,14 @@ interface Options {
 export const restore = Effect.fnUntraced(
   function*({ header, path, source }: Checked, { asCopyIn, onStep, replace }: Options) {
     yield* requireRights
-    if (!replace && (yield* hasData)) {
+    // A database that is too damaged to say has data.
+    const isReplacing = yield* Effect.orElseSucceed(
+      SqlClient.SqlClient.use((sql) => sql.withTransaction(hasData)),
+      () => true
+    )
+    if (isReplacing && !replace) {
       return yield* new AdminError({ message: `the database is not empty: ${yield* ServerText.describe}` })
     }
-    const copyIn = asCopyIn ?? (yield* placeOfReplacedCopy)
     const media = yield* MediaStore
     const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
@@ -168,8 +167,10 @@ export const restore = Effect.fnUntraced(
       Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share))),
       SavedRows.KEPT_DAYS
     )
-    if (replace || (yield* Clock.currentTimeMillis) - Date.parse(header.createdAt) > MOVE_MS) yield* holdOverduePosts
-    if (copyIn !== undefined) yield* Copy.mark(copyIn)
+    if (isReplacing || (yield* Clock.currentTimeMillis) - Date.parse(header.createdAt) > MOVE_MS) {
+      yield* holdOverduePosts
+    }
+    if (asCopyIn !== undefined) yield* Copy.mark(asCopyIn)
     return { leftOut }
   },
   Effect.scoped,

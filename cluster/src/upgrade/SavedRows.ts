@@ -8,7 +8,7 @@ import { Clock, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { existsSync } from "node:fs"
 import { readdir, rm, stat, utimes } from "node:fs/promises"
-import { join, resolve } from "node:path"
+import { dirname, join, resolve } from "node:path"
 
 export const KEPT_DAYS = 7
 /** With two, the rows from before a bad upgrade outlive the attempt to correct it with the next one. */
@@ -34,6 +34,9 @@ export const fileBeforeRestore = ({ dataDir, datacenter }: Configuration, millis
     folderBeforeRestores(dataDir),
     `${`${new Date(millis).toISOString()}_${datacenter}`.replaceAll(/\W/g, "_")}.backup`
   )
+
+export const isBeforeRestore = ({ dataDir }: Configuration, file: string): boolean =>
+  dirname(resolve(file)) === folderBeforeRestores(dataDir)
 
 /** Deletes those that are too old or too many, and drafts that a crash has left. Other files stay. */
 const expireIn = Effect.fnUntraced(function*(folder: string, keptFiles: number) {

@@ -1,6 +1,5 @@
 /** test/backups/recovery.release.test.ts runs the commands that a restore prints. */
 import { assert, it } from "@effect/vitest"
-import * as Copy from "@rookery/store/backup/Copy"
 import { runAll } from "@rookery/store/backup/Layout"
 import * as OwnDeletions from "@rookery/store/backup/OwnDeletions"
 import { Effect } from "effect"
@@ -15,7 +14,7 @@ const withAccounts = Effect.fnUntraced(function*(...names) {
   const server = yield* makeServer({})
   const run = (effect) => CellFolder.withEnvironment({ DATA_DIR: server.folder })(server.provide(effect))
   const rows = names.map((name, index) => `(${index + 1}, 1, '${name}', '${name}')`)
-  yield* run(runAll([`INSERT INTO accounts (id, shard, username, username_key) VALUES ${rows.join()}`]))
+  yield* run(runAll(rows.map((row) => `INSERT INTO accounts (id, shard, username, username_key) VALUES ${row}`)))
   const goBack = (address) =>
     run(Effect.flatMap(Restore.check(address, () => {}), (one) => Restore.restore(one, { replace: true, onStep() {} })))
   return { ...server, goBack, run }
@@ -34,14 +33,21 @@ it.live("going back holds the scheduled posts that are overdue, and no others", 
     )
   }), LIMIT_MS)
 
-it.live("a copy stays a copy when it is restored again without the flag", () =>
-  Effect.gen(function*() {
-    const { goBack, night, run } = yield* withAccounts("ada")
-    const { address } = yield* night()
-    yield* run(Copy.mark("/media/of/the/copy"))
-    yield* goBack(address)
-    assert.strictEqual(yield* run(Copy.mediaPlace), "/media/of/the/copy")
-  }), LIMIT_MS)
+it.live(
+  "a fresh backup keeps its overdue posts in an empty database, whatever the flags",
+  () =>
+    Effect.gen(function*() {
+      const { night, sql } = yield* withAccounts("ada")
+      yield* sql`
+      INSERT INTO scheduled_posts (account, scheduled_at, attempt_at, draft, media, request_key)
+      VALUES (1, now(), now(), '{}', '{}', 'due')`
+      const { address } = yield* night()
+      const empty = yield* withAccounts()
+      yield* empty.goBack(address)
+      assert.deepStrictEqual(yield* empty.sql`SELECT failure FROM scheduled_posts`.values, [[null]])
+    }),
+  LIMIT_MS
+)
 
 it.live("an account counts as deleted by its owner until it is brought back", () =>
   Effect.gen(function*() {
@@ -64,7 +70,7 @@ it.live("only both flags replace accounts, also in a damaged database", () =>
       run(Choice.requireMade({
         command: "rookery restore",
         address: backup.path,
-        flags: { replace, exact, identity: "/key", withoutKey: true, acceptLostMedia: false }
+        flags: { replace, exact, identity: "/key", withoutKey: true, acceptLostMedia: true }
       }, backup))
     for (const damage of ["SELECT", "DROP TABLE accounts CASCADE"]) {
       yield* run(runAll([damage]))
@@ -73,9 +79,12 @@ it.live("only both flags replace accounts, also in a damaged database", () =>
         assert.match(message, /3 days old.*undoes later deletions, blocks and changes of passwords/)
         assert.include(
           message,
-          "  rookery restore '/my backups/file' --replace --exact --identity /key --without-key\n"
+          "  rookery restore '/my backups/file' --replace --exact --identity /key --without-key --accept-lost-media\n"
         )
-        assert.include(message, ` bring-back '/my backups/file' --deleted-after ${backup.createdAt} --identity /key\n`)
+        assert.include(
+          message,
+          ` bring-back '/my backups/file' --deleted-after ${backup.createdAt} --accept-lost-media --identity /key\n`
+        )
       }
       yield* ask(true, true)
     }

@@ -48,7 +48,7 @@ export const refusal = ({ address, command, flags }: Request, situation: Situati
     ...rookery === undefined ? ['With several datacenters or cells, "rookery bring-back" is not available.'] : [
       `To keep the server as it is, and only bring back what the staff, a command or an app has deleted since, ` +
       `run this with Rookery 0.12 or later${condition}:`,
-      line(`${rookery} bring-back`, path, { deletedAfter: createdAt })
+      line(`${rookery} bring-back`, path, { deletedAfter: createdAt, acceptLostMedia: flags["acceptLostMedia"] })
     ],
     'To try the backup without a change, use "rookery backups rehearse".'
   ]

@@ -143,9 +143,7 @@ const restoreChecked = Effect.fnUntraced(
       const { header: { createdAt }, path } = checked
       const command = `${(yield* ServerText.command).rookery} restore`
       yield* Choice.requireMade({ command, address: path, flags }, { path, createdAt })
-      // A damaged database must not prevent the restore.
-      const isCopy = flags.asCopy || (yield* Effect.orElseSucceed(Copy.isCopy, () => false))
-      const asCopyIn = isCopy ? yield* CopyMedia.claim(yield* findMedia(yield* load)) : undefined
+      const asCopyIn = yield* CopyMedia.claimIfCopy(checked, flags.asCopy, yield* findMedia(yield* load))
       const saved = yield* Replaced.save(checked)
       const { leftOut } = yield* Replaced.withUndoFile(
         saved?.file,
