@@ -174,7 +174,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     if (mode !== undefined) yield* saveOptions({ sign_up: mode })
     // The form sends `open` also if the owner has not looked at that question.
     if (isMembersOnly !== undefined) yield* saveOptions(yield* withApproval({ members_only: isMembersOnly }))
-    yield* saveOptions({ spam_protection: true })
     return true
   })
 

@@ -195,6 +195,7 @@ describe("the server's settings", () => {
         assert.deepStrictEqual(yield* fixed.ok("GET", "/api/x/admin/settings", { token }), {
           ...server,
           ...defaultOptions,
+          spam_protection: true,
           post_characters_max: 500,
           post_characters_fixed: false,
           file_megabytes_max: 40,

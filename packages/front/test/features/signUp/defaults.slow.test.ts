@@ -23,6 +23,7 @@ const defaultFront = Effect.gen(function*() {
 
 const personal = "/api/x/admin/personal_invitations"
 const at = (name: string) => `${name}@rookery.example`
+const isProtected = SqlClient.SqlClient.use((sql) => Effect.map(sql`SELECT spam_protection() AS on`, ([row]) => row.on))
 
 it.live("a server takes no sign-ups before its setup, which turns on spam protection despite earlier accounts", () =>
   withFront(Effect.fnUntraced(function*(open) {
@@ -35,19 +36,33 @@ it.live("a server takes no sign-ups before its setup, which turns on spam protec
 
     assert.strictEqual((yield* submit(client, key, newAccount("olga"))).status, 200)
     assert.strictEqual((yield* apply("eve")).status, 200)
-    assert.lengthOf(yield* (yield* SqlClient.SqlClient)`SELECT WHERE spam_protection()`, 1)
+    assert.isTrue(yield* isProtected)
   })))
 
-it.live("an owner from the terminal opens sign-up at once, and for good", () =>
+it.live("an owner from the terminal opens sign-up at once, for good, and with spam protection", () =>
   withFront(Effect.fnUntraced(function*(open) {
     const id = BigInt((yield* open.signUp("olga")).id)
     const { apply } = yield* defaultFront
     const statuses = []
     for (const role of ["admin", "owner", "none"]) {
       yield* (yield* StaffStore).setRole(id, role)
-      statuses.push((yield* apply(`under_${role}`)).status)
+      statuses.push([(yield* apply(`under_${role}`)).status, yield* isProtected])
     }
-    assert.deepStrictEqual(statuses, [403, 200, 200])
+    assert.deepStrictEqual(statuses, [[403, false], [200, true], [200, true]])
+  })))
+
+it.live("spam protection stays off for a second owner, and where an owner has turned it off", () =>
+  withFront(Effect.fnUntraced(function*(open) {
+    // Like the owner of a server that is older than the option.
+    const first = yield* makeOwner(open, yield* SqlClient.SqlClient)
+    const [staff, second] = [yield* StaffStore, BigInt((yield* open.signUp("sam")).id)]
+    yield* staff.setRole(second, "owner")
+    assert.isFalse(yield* isProtected)
+
+    yield* first.options({ spam_protection: false })
+    for (const id of [BigInt(first.id), second]) yield* staff.setRole(id, "none")
+    yield* staff.setRole(second, "owner")
+    assert.isFalse(yield* isProtected)
   })))
 
 it.live("members only changes open sign-up to approval, until the owner opens it again", () =>

@@ -17,7 +17,18 @@ export const roleOf = (sql: SqlClient.SqlClient, account: AccountId): Effect.Eff
     ([row]) => row?.role ?? "none"
   )
 
-/** Sets the role, and logs it if it is another one. A new owner ends all set-up links. Call `lock` first. */
+/**
+ * Call it before an account becomes an owner. Sign-up opens with the first owner (`owner_appointed`), so spam protection
+ * begins with that owner too, unless an earlier owner has turned it off.
+ */
+const endSetup = (sql: SqlClient.SqlClient): Effect.Effect<unknown, SqlError.SqlError> =>
+  Effect.andThen(
+    sql`DELETE FROM setup_links`,
+    sql`INSERT INTO server_options SELECT 'spam_protection', 'true'
+        WHERE NOT EXISTS (SELECT FROM account_roles WHERE role = 'owner') ON CONFLICT DO NOTHING`
+  )
+
+/** Sets the role, and logs it if it is another one. A new owner ends the set-up. Call `lock` first. */
 export const setRole = (
   sql: SqlClient.SqlClient,
   account: AccountId,
@@ -25,7 +36,7 @@ export const setRole = (
   audit: AuditInfo
 ): Effect.Effect<void, SqlError.SqlError> =>
   Effect.gen(function*() {
-    if (role === "owner") yield* sql`DELETE FROM setup_links`
+    if (role === "owner") yield* endSetup(sql)
     const before = yield* roleOf(sql, account)
     if (before === role) return
     yield* role === "none" ? sql`DELETE FROM account_roles WHERE account = ${account}` : sql`
