@@ -43,7 +43,6 @@ describe("the tarball", () => {
     for (const name of [
       "effect",
       "ioredis",
-      "undici",
       "@aws-sdk/client-s3",
       "react-dom",
       "@phosphor-icons/core",
@@ -62,9 +61,9 @@ describe("the tarball", () => {
 
   it("keeps the libraries that few processes use out of the bundle that all load", () => {
     const holds = (file: string, text: string) => readFileSync(join(own, "dist", file), "utf8").includes(text)
-    for (const [file, text] of [["s3.cjs", "AWS4-HMAC-SHA256"], ["undici.cjs", "UND_ERR_HEADERS_OVERFLOW"]] as const) {
-      assert.deepStrictEqual([holds(file, text), holds("rookery.cjs", text)], [true, false], file)
-    }
+    assert.deepStrictEqual(["s3.cjs", "rookery.cjs"].map((file) => holds(file, "AWS4-HMAC-SHA256")), [true, false])
+    // Effect's package for Node brings undici along, and no process uses it.
+    assert.isFalse(holds("rookery.cjs", "UND_ERR_HEADERS_OVERFLOW"))
   })
 
   it.live(

@@ -29,8 +29,7 @@ const OPTIONAL = ["bufferutil", "utf-8-validate"]
 
 /** A process keeps the whole text of `rookery.cjs` in memory. So these libraries are in files of their own. */
 const SEPARATE: ReadonlyMap<string, { readonly file: string; readonly importer: string }> = new Map([
-  ["@aws-sdk/client-s3", { file: "s3.cjs", importer: "packages/store" }],
-  ["undici", { file: "undici.cjs", importer: "packages/front" }]
+  ["@aws-sdk/client-s3", { file: "s3.cjs", importer: "packages/store" }]
 ])
 
 const packagedModule = (root: string, facts: Facts): Plugin => ({

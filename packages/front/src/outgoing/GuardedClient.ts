@@ -123,7 +123,7 @@ export const make = (settings: OutgoingSettings | undefined, limits: Limits): Gu
       const response = await sendOnce(url, request, signal)
       if (!follows(response)) return { ...response, hops }
       if (hops.length >= limits.redirectsMax) throw failure("tooManyRedirects", `more than ${hops.length} redirects`)
-      // undici reads headers as Latin-1, and browsers read this one as UTF-8.
+      // Node reads headers as Latin-1, and browsers read this one as UTF-8.
       const location = Buffer.from(response.headers.location!, "latin1").toString()
       const hop = { url: response.url, isPermanent: response.status === 301 || response.status === 308 }
       return from(URL.parse(location, response.url.href), [...hops, hop])

@@ -26,6 +26,8 @@ const pages: RequestListener = (request, response) => {
   else if (pathname === "/twice") response.writeHead(302, ["location", "/first", "location", "/second"]).end()
   else if (pathname === "/host") response.end(request.headers.host)
   else if (pathname === "/brotli") packed("br").end(brotliCompressSync("unpacked"))
+  else if (pathname === "/layers") packed("gzip, br").end(brotliCompressSync(gzipSync("unpacked")))
+  else if (pathname === "/nothing") response.writeHead(204, { "content-encoding": "gzip" }).end()
   else if (pathname === "/broken") packed("gzip").end("not gzip")
   else if (pathname === "/stalls") response.write("a")
   else if (pathname === "/upgrade") response.writeHead(101, { connection: "upgrade", upgrade: "other" }).end()
@@ -81,12 +83,27 @@ it.live("limits bytes before and after decompression, and time", () =>
     assert.strictEqual(yield* outcome(client, site.url("/bomb"), { cutsBody: true }), "a".repeat(1_000))
     assert.strictEqual(yield* outcome(client, site.url("/stalls"), { wantsBody: () => false }), "")
     assert.strictEqual(yield* outcome(client, site.url("/nested")), "tooLarge")
+    assert.strictEqual(yield* outcome(client, site.url("/layers")), "unpacked")
+    assert.strictEqual(yield* outcome(client, site.url("/nothing")), 204)
     for (const path of ["/huge", "/noise"]) {
       assert.lengthOf(yield* outcome(client, site.url(path), { cutsBody: true }), 1_000, path)
       assert.strictEqual(yield* outcome(client, site.url(path), { bytesMax: 0, wantsBody: () => false }), "", path)
     }
     const hasty = GuardedClient.make(outgoing, { ...limits, millisMax: 50 })
     assert.strictEqual(yield* outcome(hasty, site.url("/stalls")), "timeout")
+  }))
+
+it.live("skips interim responses that it did not ask for", () =>
+  Effect.gen(function*() {
+    const site = yield* startSite((request, response) => {
+      response.writeContinue()
+      response.writeEarlyHints({ link: "</style.css>; rel=preload" })
+      response.writeContinue()
+      pages(request, response)
+    })
+    const client = GuardedClient.make(outgoing, limits)
+    assert.strictEqual(yield* outcome(client, site.url("/")), "hello")
+    assert.strictEqual(yield* outcome(client, site.url("/echo"), { method: "POST", body: Buffer.from("sent") }), "sent")
   }))
 
 it.live("limits the requests to a host under all its names, and closes the connection of a cancelled one", () =>

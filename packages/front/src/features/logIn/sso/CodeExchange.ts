@@ -3,6 +3,7 @@ import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type * as Client from "openid-client"
 import * as Discovery from "./Discovery.ts"
 import * as Issuers from "./Issuers.ts"
+import { providerFetch } from "./ProviderFetch.ts"
 
 /**
  * The ways to send the client's secret, in the order in which they are tried. HTTP Basic is the default of the
@@ -41,7 +42,7 @@ const withIssuer = (idToken: string, issuer: string): string => {
 }
 
 const fetchTokens = (issuer: string): Client.CustomFetch => async (url, options) => {
-  const response = await fetch(url, options as RequestInit)
+  const response = await providerFetch(url, options)
   if (response.status !== 200) return response
   const tokens = await response.json().catch(() => ({})) as { readonly id_token?: unknown }
   const { id_token: idToken } = tokens
@@ -56,6 +57,7 @@ export const configure = (
 ): Client.Configuration => {
   const configuration = new client.Configuration({ ...server, issuer }, clientId, undefined, authentication)
   configuration.timeout = Discovery.timeoutSeconds
+  configuration[client.customFetch] = providerFetch
   for (const extend of Discovery.extensionsFor(client, issuer)) extend(configuration)
   return configuration
 }

@@ -2,6 +2,7 @@
 import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type * as Client from "openid-client"
 import * as Issuers from "./Issuers.ts"
+import { providerFetch } from "./ProviderFetch.ts"
 
 /** For each request to the provider. A log-in makes a few, within the time limit of its own request. */
 export const timeoutSeconds = 4
@@ -17,7 +18,11 @@ export const extensionsFor = (client: typeof Client, issuer: string) =>
 /** With the document's own address the library leaves the comparison of issuers to us. */
 const read = async (client: typeof Client, issuer: string, clientId: string): Promise<Client.ServerMetadata> => {
   const address = new URL(Issuers.withoutSlash(issuer) + Issuers.discoveryPath)
-  const options = { execute: extensionsFor(client, issuer), timeout: timeoutSeconds }
+  const options = {
+    execute: extensionsFor(client, issuer),
+    timeout: timeoutSeconds,
+    [client.customFetch]: providerFetch
+  }
   return (await client.discovery(address, clientId, undefined, undefined, options)).serverMetadata()
 }
 

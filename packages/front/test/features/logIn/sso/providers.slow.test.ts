@@ -66,6 +66,15 @@ for (const [name, [username, isVerified]] of Object.entries(expected)) {
       })), { settings }))
 }
 
+it.live("works with a provider that sends 100 Continue unasked, and names the cause if one is unreachable", () =>
+  withFront((client) =>
+    Effect.scoped(Effect.gen(function*() {
+      const { configure, provider } = yield* setUp(client, { ...models.gitlab, sendsContinue: true })
+      assert.include((yield* join(client, provider)).form, 'value="zray"')
+      const stopped = yield* Effect.scoped(startModel(models.gitlab, people))
+      assert.include((yield* configure(stopped.settings)).body.error, "ECONNREFUSED")
+    })), { settings }))
+
 it.live("takes an issuer in the forms that providers show, and says what to enter instead of others", () =>
   withFront((client) =>
     Effect.scoped(Effect.gen(function*() {
