@@ -37,7 +37,7 @@ const matches = (text: string, pattern: RegExp): Array<string> => {
   return found
 }
 
-const manifests = find("kubernetes/{base,autoscaling,monitoring,postgres-ca,example,cell,cells,cells/*}/*.yaml")
+const manifests = find("kubernetes/{base,proxy,autoscaling,monitoring,postgres-ca,example,cell,cells,cells/*}/*.yaml")
 const allFiles = [
   ...manifests,
   ...find("systemd/**/*.{service,conf}", "systemd/{rookery,await-ready}", "*{file,.yaml,.conf}")
@@ -168,7 +168,7 @@ describe("ports and paths", () => {
 
   it("pods and network policies name the ports of the image", () => {
     const ports = [settings.port.fallback, settings.runnerPort.fallback, image["OPS_PORT"]].map(String)
-    assert.sameMembers(matches(allFiles, /containerPort: (\d+)/g), ports)
+    assert.sameMembers([...new Set(matches(allFiles, /containerPort: (\d+)/g))], ports)
     assert.includeMembers(matches(read("kubernetes/base/network.yaml"), /port: (\d+)/g), ports)
   })
 
@@ -219,6 +219,28 @@ describe("Kubernetes", () => {
     new Model(
       object.metadata.name === "every-deployment" ? { ...object, spec: { ...object.spec, selector: {} } } : object
     ).validate()
+  })
+
+  it("clients reach the fronts through the proxy, which is kept from the port of members", () => {
+    const named = (kind, name) => ofKind(kind).find(({ metadata }) => metadata.name === name).spec
+    const labelsOf = (name) => named("Deployment", name).template.metadata.labels
+    for (const { spec } of ofKind("Ingress")) {
+      const { selector } = named("Service", spec.rules[0].http.paths[0].backend.service.name)
+      assert.deepStrictEqual(selector, labelsOf("rookery-proxy"))
+    }
+    const [service, port] = /server-template .* "([\w-]+)\..*:(\d+)"/.exec(read("kubernetes/proxy/haproxy.cfg")).slice(
+      1
+    )
+    assert.deepInclude(named("Service", service), { clusterIP: "None", selector: labelsOf("rookery-front") })
+    assert.strictEqual(Number(port), settings.port.fallback)
+    const peer = (name) => [{ podSelector: { matchLabels: labelsOf(name) } }]
+    const ports = [{ port: Number(port) }]
+    assert.deepInclude(named("NetworkPolicy", "rookery-proxy").egress, { to: peer("rookery-front"), ports })
+    assert.deepStrictEqual(named("NetworkPolicy", "rookery-from-proxy").ingress, [{
+      from: peer("rookery-proxy"),
+      ports
+    }])
+    assert.notInclude(labelsOf("rookery-proxy"), named("NetworkPolicy", "rookery-members").podSelector.matchLabels)
   })
 
   it("a restore in the admin pod saves the replaced rows on its persistent volume", () => {

@@ -90,7 +90,7 @@ describe("autoscaling", () => {
 
       plane.edit("kustomization.yaml", fixed, ", ../autoscaling]")
       const preview = yield* plane.terminal.run(`${apply} --dry-run=server -o jsonpath='{..spec.replicas}'`)
-      assert.deepStrictEqual(preview.trim().split(" "), ["1", "1", "0"], "an apply alone drops the pods")
+      assert.deepStrictEqual(preview.trim().split(" "), ["1", "2", "1", "0"], "an apply alone drops the pods")
       yield* plane.terminal.type(page.take("Turn autoscaling on later"))
       assert.lengthOf((yield* plane.get("scaledobjects")).items, 2)
       assert.deepStrictEqual(yield* replicas(plane), [2, 6])
@@ -109,9 +109,18 @@ describe("a cell that is opened later", () => {
     yield* terminal.run(apply)
   })
 
-  /** The deployments whose pods get requests from the site's Service. */
-  const serving = Effect.fnUntraced(function*({ get }) {
-    const selector = Object.entries((yield* get("service rookery")).spec.selector)
+  /** Installs the cells of a release, and upgrades. That replaces the checkout, but not the copy of the example. */
+  const installEarlierCells = Effect.fnUntraced(function*(plane, release) {
+    const archive = execFileSync("git", ["archive", commitOf(release), MANIFESTS], { cwd: Manual.checkout })
+    execFileSync("tar", ["-x", "-C", plane.folder], { input: archive })
+    yield* installCells(plane)
+    cpSync(join(Manual.checkout, MANIFESTS), join(plane.folder, MANIFESTS), { recursive: true })
+    yield* plane.terminal.run(apply)
+  })
+
+  /** The deployments whose pods get requests from the site's Service, which earlier examples call `rookery`. */
+  const serving = Effect.fnUntraced(function*({ get }, service = "rookery-fronts") {
+    const selector = Object.entries((yield* get(`service ${service}`)).spec.selector)
     return (yield* get("deployments")).items
       .filter(({ spec }) => selector.every(([label, value]) => spec.template.metadata.labels[label] === value))
       .map(({ metadata }) => metadata.name)
@@ -136,13 +145,8 @@ describe("a cell that is opened later", () => {
       Effect.gen(function*() {
         skipWithoutPrograms(context)
         const plane = yield* setUp
-        const { edit, folder, get, terminal } = plane
-        const archive = execFileSync("git", ["archive", commitOf("0.9"), MANIFESTS], { cwd: Manual.checkout })
-        execFileSync("tar", ["-x", "-C", folder], { input: archive })
-        yield* installCells(plane)
-        // An upgrade replaces the checkout, but not the copy.
-        cpSync(join(Manual.checkout, MANIFESTS), join(folder, MANIFESTS), { recursive: true })
-        yield* terminal.run(apply)
+        const { edit, get, terminal } = plane
+        yield* installEarlierCells(plane, "0.9")
 
         const names = (kind) => Effect.map(get(kind), ({ items }) => items.map(({ metadata }) => metadata.name))
         const claimOfAdmin = Effect.gen(function*() {
@@ -165,13 +169,31 @@ describe("a cell that is opened later", () => {
           edit(`${cell}/kustomization.yaml`, `  - pairs: { rookery/serves: "true" }\n    includeTemplates: true`, patch)
         }
         yield* terminal.type(page.take(heading))
-        assert.deepStrictEqual(yield* serving(plane), ["rookery-front-a", "rookery-front-b"])
+        assert.deepStrictEqual(yield* serving(plane, "rookery"), ["rookery-front-a", "rookery-front-b"])
         yield* eventually("the earlier admin pod is gone", Effect.map(names("pods"), (pods) => pods.length === 0))
         assert.deepStrictEqual(yield* claimOfAdmin, claim)
 
         edit("b/kustomization.yaml", `rookery/serves: "true"`, `rookery/serves: "false"`)
         yield* terminal.run(apply)
+        assert.deepStrictEqual(yield* serving(plane, "rookery"), ["rookery-front-a"])
+      }),
+    LIMIT_MS
+  )
+
+  it.live(
+    "gets no clients from the proxy that the changelog adds to a copy of the example of 0.11",
+    (context) =>
+      Effect.gen(function*() {
+        skipWithoutPrograms(context)
+        const plane = yield* setUp
+        yield* installEarlierCells(plane, "0.11")
+        const [patches] = /^patches:\n(?: .*\n)+/m.exec(Manual.read(`${MANIFESTS}/cells/kustomization.yaml`))
+        plane.edit("kustomization.yaml", "a, b]\n", `a, b, ../proxy]\n${patches}`)
+        yield* plane.terminal.run(apply)
+        plane.edit("ingress.yaml", "{ name: rookery,", "{ name: rookery-proxy,")
+        yield* plane.terminal.run(`${apply} --warnings-as-errors`)
         assert.deepStrictEqual(yield* serving(plane), ["rookery-front-a"])
+        assert.deepStrictEqual(yield* serving(plane, "rookery-proxy"), ["rookery-proxy"])
       }),
     LIMIT_MS
   )

@@ -18,6 +18,7 @@ import { makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { read } from "../docs/Manual.ts"
 import { examine } from "../doctor/Examine.ts"
+import { assertReadableByOtherOrigins } from "./CrossOrigin.ts"
 
 const shipped = read("cluster/deploy/nginx.conf")
 
@@ -86,29 +87,39 @@ const refusalOf = (url: string, options?: RequestInit) =>
     return [response.status, type?.startsWith("application/json") ? JSON.parse(body).error : type]
   })
 
-it.live("the longest query passes, and nginx's own refusals are JSON", () =>
-  Effect.gen(function*() {
-    const { url } = yield* beforeStandIn((request, response) =>
-      request.url === "/fails" ? request.destroy() : response.setHeader("content-type", "text/plain").end()
-    )
-    const long = "a".repeat(defaultLimits.headerBytesMax - 500)
-    assert.deepStrictEqual(
-      yield* Effect.all([
-        refusalOf(`${url}/?${long}`),
-        refusalOf(url, { headers: { cookie: long } }),
-        refusalOf(`${url}/?${long.repeat(3)}`),
-        refusalOf(url, { headers: { cookie: long.repeat(3) } }),
-        refusalOf(`${url}/fails`, { method: "POST" })
-      ]),
-      [
-        [200, "text/plain"],
-        [200, "text/plain"],
-        [431, "The headers are too large"],
-        [431, "The headers are too large"],
-        [502, "The server is unavailable"]
-      ]
-    )
-  }), 60_000)
+it.live(
+  "the longest query passes, and nginx's own refusals are JSON that other origins can read",
+  () =>
+    Effect.gen(function*() {
+      const { url } = yield* beforeStandIn((request, response) =>
+        request.url === "/fails" ? request.destroy() : response.setHeader("content-type", "text/plain").end()
+      )
+      const long = "a".repeat(defaultLimits.headerBytesMax - 500)
+      assert.deepStrictEqual(
+        yield* Effect.all([
+          refusalOf(`${url}/?${long}`),
+          refusalOf(url, { headers: { cookie: long } }),
+          refusalOf(`${url}/?${long.repeat(3)}`),
+          refusalOf(url, { headers: { cookie: long.repeat(3) } }),
+          refusalOf(`${url}/fails`, { method: "POST" })
+        ]),
+        [
+          [200, "text/plain"],
+          [200, "text/plain"],
+          [431, "The headers are too large"],
+          [431, "The headers are too large"],
+          [502, "The server is unavailable"]
+        ]
+      )
+      yield* assertReadableByOtherOrigins(`${url}/fails`)
+      for (const address of [`${url}/fails`, `${url}/?${long.repeat(3)}`]) {
+        const { headers } = yield* Effect.promise(() => fetch(address))
+        assert.strictEqual(headers.get("access-control-allow-origin"), "*")
+        assert.strictEqual(headers.get("strict-transport-security"), "max-age=31536000")
+      }
+    }),
+  60_000
+)
 
 it.live(
   "the doctor passes, a large upload gets Rookery's refusal, and posts arrive on both kinds of stream",

@@ -1,4 +1,7 @@
-/** The Caddyfile, the routing of nginx.conf and the manual's HAProxy configuration, in the real proxies. The fronts are stand-ins. */
+/**
+ * The Caddyfile, the routing of nginx.conf, and the HAProxy configurations of the manual and of Kubernetes, in the real
+ * proxies. The fronts are stand-ins.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { hostOfFront } from "@rookery/cluster/programs/ServerDefaults"
@@ -10,6 +13,7 @@ import * as Secrets from "@rookery/front/features/auth/Secrets"
 import { defaultLimits } from "@rookery/front/Settings"
 import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
+import { execFileSync } from "node:child_process"
 import { once } from "node:events"
 import { readFileSync, writeFileSync } from "node:fs"
 import { createServer } from "node:http"
@@ -17,6 +21,8 @@ import { connect } from "node:http2"
 import { join } from "node:path"
 import { configure as caddy } from "../bench/fronts/Caddy.ts"
 import * as Program from "../cluster/Program.ts"
+import { assertReadableByOtherOrigins } from "./CrossOrigin.ts"
+import { startNameServer } from "./NameServer.ts"
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8")
 const edit = (original: string, ...changes) =>
@@ -66,6 +72,29 @@ const haproxy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: A
   return { ...yield* requireServer("haproxy"), args: ["-db", "-f", "haproxy.cfg"] }
 })
 
+/** `hash-key` came with HAProxy 3.0, and Debian 12 has 2.6. */
+const hasHashKey = Effect.map(
+  requireServer("haproxy"),
+  ({ env, file }) => !execFileSync(file, ["-v"], { env, encoding: "utf8" }).includes("HAProxy version 2.")
+)
+
+/** DNS answers with the hosts that `fronts` has at that moment. */
+const kubernetes = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>) {
+  const hosts = () => fronts.map((address) => address.split(":")[0])
+  const dnsPort = yield* startNameServer("rookery-fronts.mine.svc.cluster.local", hosts)
+  const configuration = edit(
+    read("cluster/deploy/kubernetes/proxy/haproxy.cfg"),
+    ["global\n", "global\n  maxconn 1500\n"],
+    ["parse-resolv-conf", `nameserver test 127.0.0.1:${dnsPort}`],
+    ["bind :8080", `bind 127.0.0.1:${port}`],
+    ["local:8080", `local:${fronts[0].split(":")[1]}`],
+    ...(yield* hasHashKey) ? [] : [["default-server hash-key addr", ""]]
+  )
+  writeFileSync(join(cwd, "haproxy.cfg"), configuration)
+  const { env, file } = yield* requireServer("haproxy")
+  return { file, env: { ...env, NAMESPACE: "mine" }, args: ["-db", "-f", "haproxy.cfg"] }
+})
+
 /** The front answers with its number. A response to a URL that ends with `?hold` never ends. */
 const startFront = Effect.fnUntraced(function*(number: number, port: number) {
   const host = hostOfFront(number + 1)
@@ -81,13 +110,16 @@ const startFront = Effect.fnUntraced(function*(number: number, port: number) {
   return Object.assign(front, { address: `${host}:${port}` })
 })
 
-const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
+const startFronts = Effect.fnUntraced(function*(count: number) {
   const sharedPort = yield* findFreePort
-  const fronts = yield* Effect.forEach(Array(frontCount).keys(), (number) => startFront(number, sharedPort))
+  return yield* Effect.forEach(Array(count).keys(), (number) => startFront(number, sharedPort))
+})
+
+const startProxy = Effect.fnUntraced(function*(configure, fronts, addresses = fronts.map(({ address }) => address)) {
   const cwd = yield* Program.folder
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
-  const program = yield* configure(cwd, port, fronts.map(({ address }) => address))
+  const program = yield* configure(cwd, port, addresses)
   const proxy = yield* spawn({ ...program, name: "proxy", cwd, stop: [["SIGKILL", 5_000]] })
   yield* awaitReady(proxy, () => fetch(`${url}/health`).then(({ ok }) => ok, () => false), 30_000)
   const totalHeld = () => fronts.reduce((sum, { held }) => sum + held, 0)
@@ -117,7 +149,12 @@ const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
   return { fronts, frontsFor, holdHundred, url }
 })
 
-it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }])(
+const startSite = (configure, frontCount: number) =>
+  Effect.flatMap(startFronts(frontCount), (fronts) => startProxy(configure, fronts))
+
+const onKubernetes = { name: "HAProxy on Kubernetes", configure: kubernetes }
+
+it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }, onKubernetes])(
   "$name serves others while a visitor leaves 1,100 pictures unread (I14)",
   ({ configure }) =>
     Effect.gen(function*() {
@@ -128,7 +165,7 @@ it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure:
   120_000
 )
 
-it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }])(
+it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }, onKubernetes])(
   "$name passes the longest query, and answers in JSON without a front",
   ({ configure }) =>
     Effect.gen(function*() {
@@ -140,18 +177,22 @@ it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure:
       assert.oneOf(response.status, [502, 503])
       assert.include(response.headers.get("content-type") ?? "", "application/json")
       assert.deepStrictEqual(yield* Effect.promise(() => response.json()), { error: "The server is unavailable" })
+      yield* assertReadableByOtherOrigins(`${url}/api/v1/statuses/1`)
     }),
   120_000
 )
 
 const serverKey = KeyFormat.newServerKey(KeyFormat.newKeyId(1))
 
-it.live.each([{ name: "Caddy", configure: caddy }, { name: "nginx", configure: nginx }])(
+/** Takes turns among the three ways to act as a person. The client library writes the tilde. */
+const tokenOfPerson = (_, n: number) => [Secrets.mint(), `${serverKey}:${n}`, `${serverKey}~${n}`][n % 3]
+
+it.live.each([{ name: "Caddy", configure: caddy }, { name: "nginx", configure: nginx }, onKubernetes])(
   "$name keeps a person on one of eight fronts until it fails, and loads them evenly",
   ({ configure }) =>
     Effect.gen(function*() {
       const { fronts, frontsFor } = yield* startSite(configure, 8)
-      const tokens = times(800, (_, n) => n % 2 === 0 ? Secrets.mint() : `${serverKey}:${n}`)
+      const tokens = times(800, tokenOfPerson)
       const chosen = yield* Effect.forEach(tokens, (token) => frontsFor(token), { concurrency: 4 })
       const people = Object.groupBy(chosen, (numbers) => numbers)
       assert.hasAllKeys(people, times(8, (_, n) => String(n).repeat(4)))
@@ -171,7 +212,7 @@ describe("HAProxy", () => {
   it.live("keeps a person on one front until it fails, and spreads keys and visitors", () =>
     Effect.gen(function*() {
       const { fronts, frontsFor } = yield* startSite(haproxy, 2)
-      const tokens = times(40, (_, n) => n % 2 === 0 ? Secrets.mint() : `${serverKey}:${n}`)
+      const tokens = times(40, tokenOfPerson)
       const chosen = yield* Effect.forEach(tokens, frontsFor)
       assert.sameMembers([...new Set(chosen)], ["0000", "1111"])
       for (const token of [undefined, serverKey]) {
@@ -206,5 +247,46 @@ describe("HAProxy", () => {
       yield* eventually(frontsFor(token), (numbers) => numbers === "0000")
       fronts[1].isReady = true
       yield* eventually(frontsFor(token), (numbers) => numbers === "1111")
+    }), 120_000)
+})
+
+describe("HAProxy on Kubernetes", () => {
+  it.live("follows the pods in DNS, and gives a write to another pod if its own is dead", () =>
+    Effect.gen(function*() {
+      const fronts = yield* startFronts(3)
+      const inDns = [fronts[0].address, fronts[1].address]
+      const { frontsFor, url } = yield* startProxy(kubernetes, fronts, inDns)
+      const tokens: Array<string> = times(60, tokenOfPerson)
+      const everyone = Effect.forEach(tokens, (token) => frontsFor(token))
+      const awaitFronts = (expected) => eventually(everyone, (all) => [...new Set(all)].toSorted().join() === expected)
+      yield* awaitFronts("0000,1111")
+      fronts[0].stop()
+      inDns.splice(0, 1, fronts[2].address)
+      const chosen = yield* awaitFronts("1111,2222")
+
+      fronts[1].stop()
+      const headers = { authorization: `Bearer ${tokens[chosen.indexOf("1111")]}` }
+      const response = yield* Effect.promise(() => fetch(url, { method: "POST", headers, body: "status=Hello" }))
+      assert.deepStrictEqual([response.status, yield* Effect.promise(() => response.text())], [200, "2"])
+    }), 120_000)
+
+  it.live("spreads the streams of one person", () =>
+    Effect.gen(function*() {
+      const { fronts, holdHundred } = yield* startSite(kubernetes, 2)
+      const token = Secrets.mint()
+      yield* holdHundred("/api/v1/streaming/user", token)
+      yield* holdHundred("/api/x/stream", token)
+      assert.closeTo(fronts[0].held, 100, 30)
+    }), 120_000)
+
+  it.live("chooses the same front in each proxy, whatever the order in DNS", ({ skip }) =>
+    Effect.gen(function*() {
+      skip(!(yield* hasHashKey), "needs HAProxy 3.0 or newer")
+      const fronts = yield* startFronts(8)
+      const proxies = [yield* startProxy(kubernetes, fronts), yield* startProxy(kubernetes, fronts.toReversed())]
+      const tokens = times(100, tokenOfPerson)
+      const [one, other] = yield* Effect.forEach(proxies, ({ frontsFor }) => Effect.forEach(tokens, frontsFor))
+      assert.isAbove(new Set(one).size, 4)
+      assert.deepStrictEqual(one, other)
     }), 120_000)
 })

@@ -4,10 +4,10 @@ metadata:
   name: rookery-front
 spec:
   replicas: 2
-  # One pod at a time, and the new one first. Streams reconnect during the pause.
+  # One pod at a time, and the new one first. During the pause, streams reconnect, and the proxy finds the new pod in DNS.
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
-  minReadySeconds: 10
+  minReadySeconds: 30
   selector:
     matchLabels: { app.kubernetes.io/name: rookery, app.kubernetes.io/component: front }
   template:

@@ -2,7 +2,14 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: rookery
-resources: [namespace.yaml, site.yaml, ingress.yaml, a, b]
+resources: [namespace.yaml, site.yaml, ../proxy, ingress.yaml, a, b]
+patches:
+  # Only the fronts of open cells get clients.
+  - patch: |
+      apiVersion: v1
+      kind: Service
+      metadata: { name: rookery-fronts }
+      spec: { selector: { rookery/serves: "true" } }
 images:
   - { name: rookery, newName: registry.example/rookery, newTag: your-build }
 configMapGenerator:

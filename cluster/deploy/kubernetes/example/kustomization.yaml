@@ -2,7 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: rookery
-resources: [namespace.yaml, ../base, ingress.yaml]
+resources: [namespace.yaml, ../base, ../proxy, ingress.yaml]
 # If Postgres has a CA of its own, add ../postgres-ca here and its ConfigMap below.
 components: [../monitoring, ../autoscaling]
 images:
@@ -12,7 +12,7 @@ configMapGenerator:
   - name: rookery
     literals:
       - PUBLIC_URL=https://social.example
-      # The network of your ingress controller's pods.
+      # The network of your pods: those of the ingress controller and of ../proxy.
       - TRUSTED_PROXIES=10.0.0.0/8
       # Pods share no folder, so pictures need a bucket.
       - MEDIA_STORE=s3

@@ -21,7 +21,7 @@ configMapGenerator:
       - TOPOLOGY=/etc/rookery/topology/topology.json
       - LINK_CREDENTIALS=/etc/rookery/links/links.json
       - PUBLIC_URL=https://social.example
-      # The network of your pods: those of the ingress controller, and the fronts of all cells.
+      # The network of your pods: those of the ingress controller, the proxy, and the fronts of all cells.
       - TRUSTED_PROXIES=10.0.0.0/8
       - MEDIA_STORE=s3
       - S3_ENDPOINT=https://s3.example
