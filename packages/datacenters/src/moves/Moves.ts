@@ -5,12 +5,14 @@
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId } from "@rookery/domain/ids/Ids"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore, usernameKey } from "@rookery/store/accounts/AccountStore"
 import * as EmailSql from "@rookery/store/accounts/EmailSql"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { isMember } from "@rookery/store/posts/AudienceSql"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
@@ -52,6 +54,18 @@ const find = Effect.fnUntraced(function*({ sql }: MoveContext, username: string)
     WHERE NOT finished AND (lower(m.username) = lower(${username}) OR former = ${named?.id ?? 0n})`
   const account = begun === undefined ? named : (yield* accounts.byIds([begun.former]))[0]
   return account === undefined ? yield* refuse(`there is no account ${username}`) : { account, begun }
+})
+
+/** Every datacenter takes part in a move, and any of its runners may get a step. */
+const requireUpgrade = Effect.gen(function*() {
+  const { everywhere } = yield* (yield* FeatureLevelStore.make).read
+  if (FeatureLevels.has(everywhere, "removalsInMoves")) return
+  yield* refuse(
+    `a process of ${
+      FeatureLevels.releaseOf(everywhere)
+    } still runs, and would lose the account's removals from groups: ` +
+      "finish the upgrade in all datacenters first. `rookery status` names what is behind"
+  )
 })
 
 const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, username }: AccountRow, name: string) {
@@ -150,6 +164,7 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
   }
   // A move that has begun must end, since it carries the suspension over.
   if (begun === undefined && account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)
+  yield* requireUpgrade
 
   const email = (yield* (yield* AccountStore).credentials(account.username))?.email ?? null
   const move = { former: account.id, successor: begun?.successor ?? (yield* prepare(context, account, email, to)) }

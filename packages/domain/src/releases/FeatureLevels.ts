@@ -7,7 +7,10 @@
  * The level that added each feature that the previous release lacks. Give a new feature the level of the version that is
  * being made. Delete a feature when `oldest` reaches its level.
  */
-export const features = {} as const
+export const features = {
+  /** 0.11 does not carry an account's removals from groups over to its successor. */
+  removalsInMoves: 8
+} as const
 
 export type Feature = keyof typeof features
 
