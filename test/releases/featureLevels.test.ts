@@ -4,6 +4,7 @@ import * as LevelReport from "@rookery/cluster/admin/LevelReport"
 import * as UpgradeChecks from "@rookery/cluster/doctor/UpgradeChecks"
 import * as Migrate from "@rookery/cluster/programs/Migrate"
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import * as MediaLinks from "@rookery/front/features/membersOnly/MediaLinks"
 import * as Client from "@rookery/store/db/Client"
 import { migrate, migrateTo, outdatedSchema, schemaOf } from "@rookery/store/db/Migrate"
 import { LeaseStore } from "@rookery/store/ids/LeaseStore"
@@ -61,6 +62,14 @@ it.live("a process of the previous release lowers the level while it runs, also 
     assert.deepStrictEqual(yield* answers, [true, true, true])
     assert.include(yield* UpgradeChecks.featureLevel, { status: "ok" })
   })))
+
+it("a link that names its post needs no level: the previous release accepts it for 6 to 12 hours", () => {
+  const at = (hours, { ofSecrets } = MediaLinks) => ofSecrets(() => ["secret"], () => hours * 3_600_000)
+  const query = Object.fromEntries(new URLSearchParams(at(0).queryFor("a/b", 2n ** 62n)))
+  const isAccepted = (hours) =>
+    at(hours, old("@rookery/front/features/membersOnly/MediaLinks")).secondsLeft("a/b", query) > 0
+  assert.deepStrictEqual([0, 11, 13].map(isAccepted), [true, true, false])
+})
 
 const addDatacenters = SqlClient.SqlClient.use((sql) =>
   sql`SELECT gossip_enable('{a,b}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[], '[]')`

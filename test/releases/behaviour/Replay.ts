@@ -54,7 +54,7 @@ const normalised = (text: string, word: string): unknown =>
     if (value.includes("/avatars/")) return "DEFAULT AVATAR"
     if (value.includes("/media/")) {
       return value.replace(/\/[0-9a-f]{2}\/\d{10,20}-[0-9a-f]{32}/, "/KEY")
-        .replace(/\?expires=\d+&signature=[\w-]+/, "?expires=TIME&signature=SECRET")
+        .replace(/\?expires=[\d.]+&signature=[\w-]+/, "?expires=TIME&signature=SECRET")
     }
     if (key === "secret" || key === "code" || value.includes("/invite/")) return "SECRET"
     if (key === "id" || key === "access_token" || key === "group_key") return "ID"

@@ -1,4 +1,6 @@
 import type { CustomEmoji } from "@rookery/domain/community/CustomEmoji"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Use } from "@rookery/store/media/AttachmentStore"
 import type { Fields } from "./input/Fields.ts"
 
 /** Prefixes of absolute URLs, without a slash at the end. The front's settings contain both. */
@@ -19,7 +21,8 @@ export interface Addresses {
   }
   /** Signs and checks the URLs of attachments that are not in an open post. */
   readonly fileLinks?: {
-    readonly queryFor: (key: string) => string
+    readonly queryFor: (key: string, post?: PostId) => string
+    readonly opens: (key: string, query: Fields, use: Use) => boolean
     readonly secondsLeft: (key: string, query: Fields) => number
   }
   /** Returns the custom emoji as they are now, by shortcode. Entities list the URLs of those that they use. */

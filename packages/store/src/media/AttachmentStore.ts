@@ -12,7 +12,7 @@ import * as DeletionPause from "../clock/DeletionPause.ts"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import * as Undos from "../imports/Undos.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { groupOf, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
+import { groupOf, isFollowersOnly, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
 import {
   changeText,
   type ExpiredMedia,
@@ -63,19 +63,27 @@ export interface OwnMedia {
   readonly isStored: boolean
   /** The post that shows the picture. */
   readonly postId: PostId | null
+  /** The private group whose deleted post showed the picture. Until its next use, it needs that group's ticket. */
+  readonly group?: AccountId
   /** Why its clip could not be converted. */
   readonly failure?: string
 }
 
-export interface Access {
+/** What an attachment is used for now. */
+export interface Use {
+  /** It is in no post, and may get into one at any moment. */
+  readonly isUnused: boolean
+  /** Its post, if that is for followers only and no edit has removed the attachment. */
+  readonly followersPost: PostId | null
+}
+
+export interface Access extends Use {
   /** The local number of the owner, or `noOwner`. */
   readonly no: LocalNo
   /** The private group whose members alone may load it. */
   readonly group: AccountId | null
   /** Whether it needs no signed URL: it belongs to a profile, a link preview, or an open post, also one just deleted. */
   readonly isOpen: boolean
-  /** It is in no post, and may get into one at any moment. */
-  readonly isUnused: boolean
   readonly post?: PostId | null
   /** The local number of its post's group, private or not. */
   readonly groupNo?: LocalNo | null
@@ -94,8 +102,13 @@ interface OwnRow {
   readonly shown: StoredMedium
   readonly state: number
   readonly postId: PostId | null
+  readonly group: AccountId | null
   readonly failure: string | null
 }
+
+/** Condition: no edit of the post `p` has removed the attachment `m`. Also true if only the archive could tell. */
+const isStillShown = `(p.edited_at IS NULL OR p.content = ${textLocations.archived}
+  OR p.media @> jsonb_build_array(jsonb_build_object('id', m.id::text)))`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const unused = sql`now() + ${unusedHours}::int * interval '1 hour'`
@@ -115,13 +128,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const findOwned = (account: AccountId, id: MediaId): Sql<OwnMedia | undefined> =>
     Effect.map(
       sql<OwnRow>`
-        SELECT shown, state, post_id AS "postId", failure FROM media
+        SELECT shown, state, post_id AS "postId", group_id AS "group", failure FROM media
         WHERE id = ${id} AND account = ${account} AND purpose = ${purposes.post} AND state <> ${states.expired}`,
       ([row]) =>
         row && {
           media: mediumOf(row.shown),
           isStored: row.state !== states.pending,
           postId: row.postId,
+          ...(row.group === null ? {} : { group: row.group }),
           ...(row.failure === null ? {} : { failure: row.failure })
         }
     )
@@ -161,10 +175,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no, m.post_id IS NULL AND m.purpose = ${purposes.post} AS "isUnused",
           m.post_id AS post, g.no AS "groupNo", m.purpose IN (${purposes.avatar}, ${purposes.header}) AS "isOfProfile",
           CASE WHEN m.post_id IS NULL THEN m.group_id WHEN p.is_private THEN p.group_id END AS "group",
+          CASE WHEN p.is_for_followers THEN m.post_id END AS "followersPost",
           m.purpose <> ${purposes.post} OR coalesce(p.is_open, m.open_until > now(), false) AS "isOpen"
         FROM media m LEFT JOIN accounts a ON a.id = m.account LEFT JOIN LATERAL (
           SELECT ${sql.literal(groupOf("p"))} AS group_id, ${sql.literal(isInPrivateGroup("p"))} AS is_private,
-            ${sql.literal(isOpen("p"))} AS is_open
+            ${sql.literal(isOpen("p"))} AS is_open, ${
+              sql.literal(`${isFollowersOnly("p")} AND ${isStillShown}`)
+            } AS is_for_followers
           FROM posts p WHERE p.id = m.post_id OFFSET 0
         ) p ON true LEFT JOIN accounts g ON g.id = p.group_id
         WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
@@ -181,8 +198,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT m.shown->'file' AS file, coalesce(${sql.literal(isOpen("p"))}, false) AS "isOpen",
           CASE WHEN p.content = ${textLocations.archived} AND p.edited_at IS NOT NULL THEN p.id END AS "archivedPost"
         FROM media m LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = m.post_id OFFSET 0) p ON true
-        WHERE m.id = ${id} AND m.shown->'file' IS NOT NULL AND m.state <> ${states.expired} AND (p.edited_at IS NULL
-          OR p.content = ${textLocations.archived} OR p.media @> jsonb_build_array(jsonb_build_object('id', m.id::text)))`,
+        WHERE m.id = ${id} AND m.shown->'file' IS NOT NULL AND m.state <> ${states.expired}
+          AND ${sql.literal(isStillShown)}`,
       ([row]) => row
     )
 

@@ -64,7 +64,7 @@ export const lockMedia = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishR
 export const attachMedia = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>): Statement.Fragment =>
   sql.literal(
     wantedOf(rows).length === 0 ? "" : `attaching AS (
-      UPDATE media m SET post_id = a.id, expires_at = NULL, state = ${states.stored}
+      UPDATE media m SET post_id = a.id, expires_at = NULL, group_id = NULL, state = ${states.stored}
       FROM wanted_media w JOIN accepted a ON a.ord = w.ord WHERE m.id = w.media
     ),`
   )

@@ -121,7 +121,9 @@ const holdMedia = Effect.fnUntraced(function*(
       AND (${sql.literal(isFree)} OR (id = ANY(${int8s(held)}) AND state = ${states.scheduled}))
     ORDER BY id FOR UPDATE`
   if (available.length < wanted.length) return false
-  yield* sql`UPDATE media SET state = ${states.scheduled}, expires_at = NULL WHERE id = ANY(${int8s(wanted)})`
+  yield* sql`UPDATE media SET state = ${states.scheduled}, expires_at = NULL, group_id = NULL WHERE id = ANY(${
+    int8s(wanted)
+  })`
   const dropped = held.filter((id) => !wanted.includes(id))
   if (dropped.length > 0) yield* sql`WITH gone AS (SELECT ${int8s(dropped)} AS media) ${freeMedia(sql)}`
   return true

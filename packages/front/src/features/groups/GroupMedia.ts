@@ -1,6 +1,7 @@
 /**
  * Protects the pictures and clips of private groups. Apps load files without their token, so each viewer gets URLs with
- * a ticket that names them. Whether they are still a member is checked whenever a file is loaded.
+ * a ticket that names them. Whether they are still a member is checked whenever a file is loaded. A ticket opens all
+ * files of its group, and no change of a post can end it. So it never gets the additional week of MediaLinks.ts.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -31,13 +32,17 @@ const ticketFor = ({ mediaLinks }: Addresses, group: AccountId, viewer: Account)
   return `${holder}.${mediaLinks?.tokenFor(`${group} ${holder}`) ?? ""}`
 }
 
+/** The addresses with which this viewer can load the files of a private group. Without a group, the usual ones. */
+export const addressesIn = (
+  addresses: Addresses,
+  viewer: Account | undefined,
+  group: AccountId | undefined
+): Addresses =>
+  group === undefined || viewer === undefined ? addresses : withTicket(addresses, ticketFor(addresses, group, viewer))
+
 /** The addresses with which this viewer can load the files of a post that they may see. */
-export const addressesFor = (addresses: Addresses, viewer: Account | undefined, item: Hydrated): Addresses => {
-  const group = privateGroupOf(item)
-  return group === undefined || viewer === undefined
-    ? addresses
-    : withTicket(addresses, ticketFor(addresses, group, viewer))
-}
+export const addressesFor = (addresses: Addresses, viewer: Account | undefined, item: Hydrated): Addresses =>
+  addressesIn(addresses, viewer, privateGroupOf(item))
 
 const hasFiles = (item: Hydrated): boolean => privateGroupOf(item) !== undefined && item.rendered.hasMedia
 

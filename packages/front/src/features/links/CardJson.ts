@@ -10,7 +10,7 @@ import type { Addresses } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
-import { urlOf } from "../media/MediaJson.ts"
+import { linksOf, urlOf } from "../media/MediaJson.ts"
 import { lineOf } from "./PageTags.ts"
 
 /** The part of a card that depends on the viewer, and on the present state of a post or an account. */
@@ -23,10 +23,12 @@ export const liveCardOf = (link: Links.Link | undefined, card: Card | undefined)
 
 type Creator = ReturnType<typeof AccountJson.entity>
 
-type Shown = Omit<Card, "creator" | "link">
+type Picture = Omit<NonNullable<Card["picture"]>, "key"> & { readonly url: string }
+
+type Shown = Omit<Card, "creator" | "link" | "picture"> & { readonly picture: Picture | undefined }
 
 /** There are no embedded players, since they would load from other sites. */
-const entityOf = (card: Shown, addresses: Addresses, authorUrl: string | undefined, account: Creator | null) => {
+const entityOf = (card: Shown, authorUrl: string | undefined, account: Creator | null) => {
   const { authorName: name, picture } = card
   return {
     url: card.url,
@@ -41,7 +43,7 @@ const entityOf = (card: Shown, addresses: Addresses, authorUrl: string | undefin
     html: "",
     width: picture?.width ?? 0,
     height: picture?.height ?? 0,
-    image: picture === undefined ? null : urlOf(picture.key, addresses),
+    image: picture?.url ?? null,
     image_description: picture?.description ?? "",
     embed_url: "",
     blurhash: picture?.blurhash || null,
@@ -66,31 +68,36 @@ export const write = (card: Entity | null, live: LiveCard | undefined): void => 
 export const ofPage = (card: Card, target: string | undefined, addresses: Addresses): Entity => {
   const { creator, creatorId } = card
   const authorUrl = creatorId === undefined ? undefined : AccountJson.profileUrl(addresses.publicUrl, creator)
-  return { ...entityOf(card, addresses, authorUrl, null), url: target ?? card.link }
+  const picture = card.picture && { ...card.picture, url: urlOf(card.picture.key, addresses) }
+  return { ...entityOf({ ...card, picture }, authorUrl, null), url: target ?? card.link }
 }
 
-const avatarOf = ({ avatar, avatarDescription: description }: AccountRow): Card["picture"] =>
+const avatarOf = ({ avatar, avatarDescription: description }: AccountRow, addresses: Addresses): Picture | undefined =>
   avatar === null
     ? undefined
-    : { key: Media.stillKeyOf(avatar, "avatar"), width: 400, height: 400, blurhash: "", description }
+    : { url: urlOf(Media.stillKeyOf(avatar, "avatar"), addresses), width: 400, height: 400, blurhash: "", description }
 
-const pictureOf = ({ media, sensitive, spoiler }: Post, author: AccountRow): Card["picture"] => {
-  const first = media.find(({ file }) => file === undefined)
-  if (first === undefined || sensitive || spoiler !== "" || author.sensitized === true) return avatarOf(author)
+const pictureOf = (post: Post, author: AccountRow, addresses: Addresses): Picture | undefined => {
+  const first = post.media.find(({ file }) => file === undefined)
+  if (first === undefined || post.sensitive || post.spoiler !== "" || author.sensitized === true) return undefined
   const { blurhash, description, extension, small, stem } = first
-  return { key: Media.keyOf(stem, "small", extension), ...small, blurhash, description: description ?? "" }
+  const url = linksOf(first, addresses, post)(Media.keyOf(stem, "small", extension))
+  return { url, ...small, blurhash, description: description ?? "" }
 }
 
-/** The card of a profile of this server, or of one of its posts. A content warning stands for the post's text. */
+/**
+ * The card of a profile of this server, or of one of its posts. A content warning stands for the post's text.
+ * `postAddresses` are those with which the viewer can load the post's files.
+ */
 export const ofOwn = (
   author: AccountRow,
   post: Post | undefined,
-  settings: Addresses & { readonly title: string }
+  settings: Addresses & { readonly title: string },
+  postAddresses: Addresses
 ): Entity => {
   const profile = AccountJson.profileUrl(settings.publicUrl, author.username)
   const emojis = Emoji.of(settings, author.displayName, (name) => [name])
   const authorName = lineOf(withoutEmoji(author.displayName, emojis), lengthsMax.name) || author.username
-  const picture = post === undefined ? avatarOf(author) : pictureOf(post, author)
   const card: Shown = {
     url: post === undefined ? profile : `${profile}/${post.id}`,
     title: `${authorName} (@${author.username})`,
@@ -102,7 +109,7 @@ export const ofOwn = (
     authorName,
     language: post?.language ?? "",
     publishedAt: "",
-    ...picture && { picture }
+    picture: (post && pictureOf(post, author, postAddresses)) ?? avatarOf(author, settings)
   }
-  return entityOf(card, settings, profile, AccountJson.entity(author, settings))
+  return entityOf(card, profile, AccountJson.entity(author, settings))
 }

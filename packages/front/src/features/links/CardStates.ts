@@ -4,7 +4,6 @@
  */
 import * as Filters from "@rookery/domain/filters/Filters"
 import type { LocalNo } from "@rookery/domain/ids/Ids"
-import type { Post } from "@rookery/domain/posts/Post"
 import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
@@ -18,6 +17,7 @@ import type { FrontSettings } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FilterJson from "../filters/FilterJson.ts"
 import * as PostFilters from "../filters/PostFilters.ts"
+import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as CardJson from "./CardJson.ts"
 
 interface Needs extends Rules.Relations {
@@ -56,8 +56,9 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
 
     /** Its text passes the viewer's filters too. The page is chosen by now, so one that hides takes only the card away. */
     const withOwnCard = Effect.fnUntraced(
-      function*(viewer: Account | undefined, item: Hydrated, author: AccountRow, post?: Post) {
-        const card = CardJson.ofOwn(author, post, settings)
+      function*(viewer: Account | undefined, item: Hydrated, author: AccountRow, linked?: Hydrated) {
+        const addresses = linked === undefined ? settings : GroupMedia.addressesFor(settings, viewer, linked)
+        const card = CardJson.ofOwn(author, linked?.rendered.post, settings, addresses)
         const json = JsonBytes.bytesOf(JSON.stringify(card))
         const fills = { card: () => json }
         const filters = viewer && (yield* needs.blocksAndMutes.of(viewer, () => [])).filters
@@ -80,7 +81,7 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
       if (liveCard.kind === "post") {
         const [linked] = yield* Rules.visible(needs, viewer, yield* hydration.posts([liveCard.id]), "offered", null)
         const shown = linked?.inner ?? linked
-        return shown && (yield* withOwnCard(viewer, item, shown.author.row, shown.rendered.post))
+        return shown && (yield* withOwnCard(viewer, item, shown.author.row, shown))
       }
       const person = yield* personNamed(viewer, liveCard.username)
       if (liveCard.kind === "profile") return person && (yield* withOwnCard(viewer, item, person.row))

@@ -8,7 +8,7 @@
  */
 import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
 import * as Media from "@rookery/domain/media/Media"
-import { type Access, type AttachmentStore, noOwner } from "@rookery/store/media/AttachmentStore"
+import { type Access, type AttachmentStore, noOwner, type Use } from "@rookery/store/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Listener } from "../../cache/Invalidations.ts"
@@ -21,8 +21,8 @@ export type Readers =
   | "anybody"
   /** Anybody, but only for minutes: its open post was deleted, and may be drafted anew for fewer readers. */
   | "anybodyForNow"
-  /** Whoever has a signed URL. */
-  | "linkHolders"
+  /** Whoever has a signed URL that is valid for this use. */
+  | Use
   /** The members of this private group. */
   | AccountId
 
@@ -49,8 +49,8 @@ const loadsMax = 2
 
 type Store = AttachmentStore["Service"]
 
-const readersIn = ({ group, isOpen, isUnused }: Access): Readers =>
-  group ?? (isOpen ? isUnused ? "anybodyForNow" : "anybody" : "linkHolders")
+const readersIn = (access: Access): Readers =>
+  access.group ?? (access.isOpen ? access.isUnused ? "anybodyForNow" : "anybody" : access)
 
 export const make = (
   attachments: Pick<Store, "access">,

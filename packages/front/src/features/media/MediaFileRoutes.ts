@@ -81,14 +81,16 @@ const isSigned = ({ settings }: Needs, request: Request, key: string): boolean =
 
 const isAmong = (deps: Needs, request: Request, key: string, readers: Readers) => {
   if (typeof readers === "bigint") return GroupMedia.opens(deps, readers, request.fields)
-  return Effect.succeed(readers !== "linkHolders" || isSigned(deps, request, key))
+  return Effect.succeed(
+    typeof readers === "string" || deps.settings.fileLinks?.opens(key, request.fields, readers) === true
+  )
 }
 
-/** Returns the attached file with this key, if the request may load it. A group's ticket stands for a signature. */
-const fileOf = Effect.fnUntraced(function*(deps: Needs, request: Request, key: string, hasTicket: boolean) {
+/** Returns the attached file with this key, if the request may load it. `isProven`: its ticket or signature was accepted. */
+const fileOf = Effect.fnUntraced(function*(deps: Needs, request: Request, key: string, isProven: boolean) {
   const found = deps.findFile && (yield* deps.findFile(Media.idOf(key), request))
   const isAllowed = found?.file.key === key &&
-    (found.isOpen || hasTicket || isSigned(deps, request, key))
+    (found.isOpen || isProven || isSigned(deps, request, key))
   return isAllowed ? found.file : yield* Effect.fail(notFound())
 })
 
@@ -110,8 +112,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             if (readers === undefined || !(yield* isAmong(deps, request, key, readers))) {
               return yield* Effect.fail(notFound())
             }
-            const hasTicket = typeof readers === "bigint"
-            const file = Media.isAsUploaded(key) ? yield* fileOf(deps, request, key, hasTicket) : undefined
+            const isProven = typeof readers !== "string"
+            const file = Media.isAsUploaded(key) ? yield* fileOf(deps, request, key, isProven) : undefined
             // A reader's device asks again each time, since access can end. No proxy keeps a deleted document.
             const cache = readers === "anybody" && file === undefined ? Media.cacheControl : "private, no-cache"
             if (isUnchanged(request, tagOf(name!))) {

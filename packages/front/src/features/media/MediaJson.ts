@@ -1,6 +1,8 @@
 /** Renders pictures, clips and files as JSON entities of the client API. */
 import * as FileFormats from "@rookery/domain/files/FileFormats"
 import * as Media from "@rookery/domain/media/Media"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { Post } from "@rookery/domain/posts/Post"
 import type { Addresses } from "../../http/Addresses.ts"
 
 const detail = ({ height, width }: Media.Size) => ({
@@ -13,7 +15,10 @@ const detail = ({ height, width }: Media.Size) => ({
 /** The route under which fronts serve pictures. */
 export const path = "/media/:folder/:name"
 
-/** The URL of an object. The object at a URL never changes. Signed URLs avoid the CDN, which would not check them. */
+/**
+ * The URL of an object that everybody may load; attachments need {@link linksOf}. The object at a URL never changes.
+ * Signed URLs avoid the CDN, which would not check them.
+ */
 export const urlOf = (key: string, { mediaQuery, mediaUrl, publicUrl, remoteMediaUrl }: Addresses): string => {
   const query = mediaQuery?.(key)
   return query === undefined
@@ -27,10 +32,21 @@ export const withTicket = (addresses: Addresses, ticket: string): Addresses => (
   mediaQuery: (key) => [addresses.mediaQuery?.(key) ?? [], `ticket=${ticket}`].flat().join("&")
 })
 
-/** This server's own URL, since a CDN would neither check a signature nor give an attached file its name. */
-const ownUrlOf = (key: string, { fileLinks, mediaQuery, publicUrl }: Addresses, isOpen: boolean): string => {
-  const query = mediaQuery?.(key) ?? (isOpen ? undefined : fileLinks?.queryFor(key))
-  return `${publicUrl}/media/${key}${query === undefined ? "" : `?${query}`}`
+/**
+ * Returns the function that makes the URLs of an attachment's objects. They expire unless everybody may read `post`.
+ * Attached files avoid the CDN too, which would not give a file its name.
+ */
+export const linksOf = ({ id }: Media.Media, addresses: Addresses, post: Post | undefined) => {
+  const { fileLinks, mediaQuery, publicUrl } = addresses
+  const isOpen = post !== undefined && Audience.isOpen(Audience.of(post))
+  const followersPost = post?.media.some((one) => one.id === id) === true && Audience.isFollowersOnly(Audience.of(post))
+    ? post.id
+    : undefined
+  return (key: string): string => {
+    if (isOpen && !Media.isAsUploaded(key)) return urlOf(key, addresses)
+    const query = mediaQuery?.(key) ?? (isOpen ? undefined : fileLinks?.queryFor(key, followersPost))
+    return `${publicUrl}/media/${key}${query === undefined ? "" : `?${query}`}`
+  }
 }
 
 /** As `1:02:03.45`. */
@@ -51,18 +67,16 @@ const metaOf = ({ bitrate, frames, seconds: duration }: Media.Clip) => ({
 })
 
 /**
- * The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. Its URLs
- * expire unless `isOpen` says that everybody may read its post.
+ * The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. `post` is
+ * the post that has or had the attachment. A private group's post needs `addresses` with a ticket.
  */
-export const entity = (media: Media.Media, addresses: Addresses, isOpen: boolean = false) => {
+export const entity = (media: Media.Media, addresses: Addresses, post?: Post) => {
   const { blurhash, clip, description, extension, file, focus, id, original, small, stem } = media
-  const linkTo = (key: string): string => isOpen ? urlOf(key, addresses) : ownUrlOf(key, addresses, false)
+  const linkTo = linksOf(media, addresses, post)
   return {
     id: String(id),
     type: clip?.type ?? (file ? "unknown" as const : "image" as const),
-    url: file
-      ? ownUrlOf(file.key, addresses, isOpen)
-      : linkTo(clip?.key ?? Media.keyOf(stem, "original", extension)),
+    url: linkTo(file?.key ?? clip?.key ?? Media.keyOf(stem, "original", extension)),
     preview_url: linkTo(Media.keyOf(stem, "small", extension)),
     remote_url: null,
     preview_remote_url: null,

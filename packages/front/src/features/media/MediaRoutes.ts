@@ -13,6 +13,7 @@ import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { FileUpload } from "../files/FileUpload.ts"
+import * as GroupMedia from "../groups/GroupMedia.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
 import { About, aboutOf } from "./MediaInput.ts"
 import * as MediaJson from "./MediaJson.ts"
@@ -52,8 +53,8 @@ const unattached = Effect.fnUntraced(function*(deps: Needs, me: Account, id: Med
 })
 
 /** A clip that is not converted yet has no URL, and the status `pending`. */
-const answerOf = (deps: Needs, { isStored, media }: Pick<OwnMedia, "isStored" | "media">, pending: number) => {
-  const entity = MediaJson.entity(media, deps.settings)
+const answerOf = (deps: Needs, me: Account, { group, isStored, media }: Omit<OwnMedia, "postId">, pending: number) => {
+  const entity = MediaJson.entity(media, GroupMedia.addressesIn(deps.settings, me, group))
   return isStored ? Answer.json(entity) : Answer.json({ ...entity, url: null }, pending)
 }
 
@@ -79,13 +80,13 @@ const add = (deps: Needs, version: 1 | 2) => {
       const about = { description: null, focus: null, ...given }
       if (request.spooled !== undefined && clipUpload !== undefined) {
         const media = yield* clipUpload.add(me.id, request.spooled, fileOf(request, "thumbnail"), about)
-        if (version === 2) return answerOf(deps, { isStored: false, media }, 202)
+        if (version === 2) return answerOf(deps, me, { isStored: false, media }, 202)
         const look = Effect.delay(unattached(deps, me, media.id), lookMillis)
         const until = performance.now() + conversionMillisMax
         const own = yield* Effect.repeat(look, {
           while: ({ isStored }): boolean => !isStored && !request.isGone() && performance.now() < until
         })
-        return answerOf(deps, own, 202)
+        return answerOf(deps, me, own, 202)
       }
       const [sent, name = ""] = [request.files.get("file"), request.fileNames?.get("file")]
       const attached = sent && fileUpload && (yield* fileUpload.add(me.id, sent, name, about.description))
@@ -104,7 +105,7 @@ const add = (deps: Needs, version: 1 | 2) => {
 const read = (deps: Needs) =>
   personal("GET", "/api/v1/media/:id", "write:media", (request, me) =>
     Effect.gen(function*() {
-      return answerOf(deps, yield* unattached(deps, me, yield* idOf(request)), 206)
+      return answerOf(deps, me, yield* unattached(deps, me, yield* idOf(request)), 206)
     }))
 
 const describe = (deps: Needs) =>
@@ -119,7 +120,7 @@ const describe = (deps: Needs) =>
         const preview = thumbnail && deps.clipUpload && (yield* deps.clipUpload.addPreview(me.id, id, thumbnail))
         const media = yield* deps.attachments.updateDetails(me.id, id, { ...about, ...(preview && { preview }) })
         if (media === undefined) return yield* Effect.fail(notFound())
-        return answerOf(deps, { isStored: own.isStored, media }, 200)
+        return answerOf(deps, me, { ...own, media }, 200)
       }))
   )
 

@@ -1,6 +1,6 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
 import * as PostText from "@rookery/domain/formatting/PostText"
-import * as Audience from "@rookery/domain/posts/Audience"
+import type { Post } from "@rookery/domain/posts/Post"
 import * as Replies from "@rookery/domain/posts/Replies"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
@@ -14,7 +14,7 @@ import * as JsonText from "../../http/json/JsonText.ts"
 import type { KeysIn, None } from "../../http/json/Mismatches.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
-import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import { visiting } from "../../read/Relationships.ts"
 import { jsonOf } from "../../read/RenderedAccounts.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
@@ -116,7 +116,7 @@ export const editEntity = <Author>(
   account: Author,
   names: TextHtml.Names,
   addresses: Addresses,
-  isOpen: boolean = false
+  post?: Post
 ) => ({
   content: TextHtml.ofReading(PostText.read(edit), names),
   spoiler_text: edit.spoiler,
@@ -125,7 +125,7 @@ export const editEntity = <Author>(
   account,
   poll: edit.poll === null ? null : { options: edit.poll.map((title) => ({ title })) },
   ...PartsJson.ofVersion(edit.parts, addresses),
-  media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses, isOpen)),
+  media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses, post)),
   emojis: Emoji.of(addresses, edit, ({ poll, spoiler, text }) => [spoiler, text, ...poll ?? []])
 })
 
@@ -142,7 +142,6 @@ const history = (deps: Needs) =>
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
       const addresses = GroupMedia.addressesFor(deps.settings, viewerOf(request), item)
-      const isOpen = Audience.isOpen(audienceOf(item))
       const current = new Set(edits.at(-1)?.media.map(({ id }) => id))
       // The download of a person's own data has all that is stored.
       const showsAll = viewerOf(request)?.isDownloading === true
@@ -150,7 +149,7 @@ const history = (deps: Needs) =>
         const media = edit.media.filter(({ file, id }) => file === undefined || current.has(id) || showsAll)
         const removed = edit.media.length - media.length
         return {
-          ...editEntity({ ...edit, media }, account, names, addresses, isOpen),
+          ...editEntity({ ...edit, media }, account, names, addresses, rendered.post),
           quote,
           ...removed > 0 && { removed_files: removed }
         }

@@ -223,13 +223,12 @@ const writeWithTicket = (url: string): void => {
 
 /** A private group's post gets empty tickets, which GroupMedia.ts fills for each viewer. */
 const writeMedia = (post: Post, addresses: Addresses): void => {
-  const audience = Audience.of(post)
-  if (Audience.isPrivateGroup(audience)) {
+  if (Audience.isPrivateGroup(Audience.of(post))) {
     const writers = { url: writeWithTicket, preview_url: writeWithTicket }
     const own = MediaJson.withTicket(addresses, "")
     return JsonBytes.list(post.media, (media) => JsonBytes.object(MediaJson.entity(media, own), writers))
   }
-  writeList(post.media, (media) => MediaJson.entity(media, addresses, Audience.isOpen(audience)))
+  writeList(post.media, (media) => MediaJson.entity(media, addresses, post))
 }
 
 const writeOptional = (optional: Optional, liveCard: CardJson.LiveCard | undefined): void => {

@@ -3,7 +3,6 @@
  * it.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Audience from "@rookery/domain/posts/Audience"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as MediaJson from "../../../src/features/media/MediaJson.ts"
@@ -83,7 +82,7 @@ export const prefixOf = (post: Post, username: string, addresses: Addresses): st
       acct: mention.username
     })),
     tags: TextTokens.tagsOf(post.text).map((name) => ({ name, url: `${publicUrl}/tags/${encodeURIComponent(name)}` })),
-    media_attachments: post.media.map((media) => MediaJson.entity(media, addresses, Audience.isOpen(Audience.of(post))))
+    media_attachments: post.media.map((media) => MediaJson.entity(media, addresses, post))
   }
   return `${JSON.stringify(fields).slice(0, -1)},"account":`
 }
