@@ -120,15 +120,22 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
   )
 
   it.effect(
-    "gets no successor that can log in while it is being deleted",
+    "gets no successor that can log in before the move has filled it",
     Effect.fnUntraced(function*() {
       const { east, signUp, west } = yield* Site
       const { id } = yield* signUp(east, "dora")
       const links = losingAnswers(east.running().replication.links, (kind) => kind === "move-create")
       yield* Effect.flip(move(east, "dora", west, undefined, links))
+      const [{ successor }] = yield* query(west, `SELECT successor FROM account_moves WHERE former = ${id}`)
+      yield* query(west, `INSERT INTO sanctions (account, kind) VALUES (${successor}, 'suspend')`)
+      yield* query(west, `UPDATE sanctions SET lifted_at = now() WHERE account = ${successor}`)
+      yield* hasRows(west, `accounts WHERE id = ${successor} AND disabled_at IS NOT NULL`, 1)
       // The time keeps the erasure from beginning.
       yield* query(east, `INSERT INTO account_removals (account, tried_at) VALUES (${id}, now() + interval '1 day')`)
-      assert.match((yield* Effect.flip(move(east, "dora", west))).message, /dora is being deleted/)
+      assert.match(
+        (yield* Effect.flip(move(east, "dora", west))).message,
+        /dora is being deleted.*accounts delete dora/
+      )
     })
   )
 

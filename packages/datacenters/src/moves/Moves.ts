@@ -160,7 +160,10 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
     return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
   }
   if ((yield* sql`SELECT FROM account_removals WHERE account = ${account.id}`).length > 0) {
-    return yield* refuse(`${username} is being deleted`)
+    const remedy = `. The move has left an account in ${
+      nameOf(context, owner)
+    }: run "rookery accounts delete ${username}" there`
+    return yield* refuse(`${username} is being deleted${begun === undefined ? "" : remedy}`)
   }
   // A move that has begun must end, since it carries the suspension over.
   if (begun === undefined && account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)

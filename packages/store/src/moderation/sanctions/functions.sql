@@ -19,7 +19,10 @@ BEGIN
     WITH changed AS (
       UPDATE accounts SET disabled_at = due.suspended_at
       WHERE id = who AND NOT remote AND (disabled_at IS NULL) <> (due.suspended_at IS NULL)
-        AND (disabled_at IS NULL OR NOT EXISTS (SELECT FROM account_removals WHERE account = who))
+        -- An account also stays closed while it is being deleted, or filled by a move.
+        AND (disabled_at IS NULL OR NOT EXISTS (
+          SELECT FROM account_removals WHERE account = who
+          UNION ALL SELECT FROM account_moves WHERE successor = who AND NOT finished))
       RETURNING disabled_at
     ) UPDATE authors SET disabled = changed.disabled_at IS NOT NULL FROM changed WHERE account = who;
   END IF;

@@ -750,6 +750,41 @@ BEGIN
   DELETE FROM group_events WHERE group_id = of_group AND account = person AND kind = of_kind AND kind <> 17;
   INSERT INTO group_events (group_id, kind, account, sender) VALUES (of_group, of_kind, person, other);
 END $function$`,
+  `CREATE OR REPLACE FUNCTION settle_sanctions(who bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  was restrictions;
+  due restrictions;
+BEGIN
+  INSERT INTO restrictions (account) VALUES (who) ON CONFLICT (account) DO UPDATE SET account = who RETURNING * INTO was;
+  SELECT who, coalesce(bool_or(kind = 'sensitive'), false), coalesce(bool_or(kind = 'silence'), false),
+    coalesce(bool_or(kind = 'disable'), false), min(created_at) FILTER (WHERE kind IN ('suspend', 'delete')), min(ends_at)
+  INTO due FROM sanctions
+  WHERE account = who AND kind <> 'none' AND lifted_at IS NULL AND coalesce(ends_at > clock_timestamp(), true);
+  IF due.sensitized OR due.limited OR due.frozen OR due.suspended_at IS NOT NULL THEN
+    UPDATE restrictions SET sensitized = due.sensitized, limited = due.limited, frozen = due.frozen,
+      suspended_at = due.suspended_at, review_at = due.review_at WHERE account = who;
+  ELSE
+    DELETE FROM restrictions WHERE account = who;
+  END IF;
+  IF (was.suspended_at IS NULL) <> (due.suspended_at IS NULL) THEN
+    WITH changed AS (
+      UPDATE accounts SET disabled_at = due.suspended_at
+      WHERE id = who AND NOT remote AND (disabled_at IS NULL) <> (due.suspended_at IS NULL)
+        -- An account also stays closed while it is being deleted, or filled by a move.
+        AND (disabled_at IS NULL OR NOT EXISTS (
+          SELECT FROM account_removals WHERE account = who
+          UNION ALL SELECT FROM account_moves WHERE successor = who AND NOT finished))
+      RETURNING disabled_at
+    ) UPDATE authors SET disabled = changed.disabled_at IS NOT NULL FROM changed WHERE account = who;
+  END IF;
+  IF (was.sensitized, was.limited, was.frozen, was.suspended_at IS NULL)
+      <> (due.sensitized, due.limited, due.frozen, due.suspended_at IS NULL) THEN
+    INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
+  END IF;
+END $function$`,
   `CREATE OR REPLACE FUNCTION shows_own_notification(receiver bigint, of_kind smallint, subject bigint)
  RETURNS boolean
  LANGUAGE plpgsql
