@@ -78,7 +78,7 @@ it.live(
       yield* real(["backup", file], 0, /wrote/)
       yield* copy(["restore", file, "--as-copy"], 0, /this server is a copy/)
       yield* copy(["backup", ofCopy], 0, /wrote/)
-      yield* real(["restore", ofCopy, "--replace", "--exact"], 1, /backup of a staging copy.*add --as-copy/)
+      yield* real(["restore", ofCopy, "--replace", "--exact"], 1, /backup of a staging copy.*with --as-copy/)
 
       yield* real(["restore", file, "--as-copy", "--replace", "--exact"], 0, /this server is a copy/)
       const undo = join(folder, "real/before-restore", readdirSync(join(folder, "real/before-restore"))[0])

@@ -75,6 +75,7 @@ export const entriesOf = (
       layout: source.layout,
       ...source.keys.length > 0 && { keys: source.keys },
       ...cell && { cell },
+      ...source.isCopy && { isCopy: true },
       ...pool && { pool: pool.name }
     },
     hasPieces: hasPictures && source.hasClips

@@ -47,6 +47,8 @@ const Header = Schema.Struct({
   /** Ids of the keys that encrypt the secrets in the rows, if any. */
   keys: Schema.optionalKey(Schema.Array(Schema.String)),
   cell: Schema.optionalKey(Manifest.Cell),
+  /** Present if the server is a staging copy (store/backup/Copy.ts). */
+  isCopy: Schema.optionalKey(Schema.Literal(true)),
   /** The name of the media pool, a folder beside the backup. */
   pool: Schema.optionalKey(Schema.String.check(Schema.makeFilter(PoolNames.isPool)))
 })

@@ -36,7 +36,6 @@ export interface Checked {
   /** The datacenter that made the backup. Undefined for a server without a topology. */
   readonly owner?: string | undefined
   readonly hasAccounts?: boolean
-  readonly isOfCopy?: boolean
 }
 
 export const requireKnownSchema = (path: string, { layout: { schema } }: BackupFile.Header) =>
@@ -48,17 +47,16 @@ export const requireKnownSchema = (path: string, { layout: { schema } }: BackupF
 export const check = Effect.fnUntraced(function*(from: string | Source, onStep: OnStep) {
   const path = typeof from === "string" ? from : from.name
   const source = typeof from === "string" ? undefined : from
-  let [hasAccounts, isOfCopy] = [false, false]
+  let hasAccounts = false
   const entries = yield* BackupFile.read(from, (share) => onStep("check", share)).pipe(
     Stream.tap((entry) => Effect.sync(() => hasAccounts ||= Preview.isOfAccounts(entry))),
-    Stream.tap((entry) => Effect.sync(() => isOfCopy ||= entry.kind === "rows" && Copy.hasMark(entry))),
     Stream.filter((entry) => entry.kind === "header" || (entry.kind === "rows" && entry.table === BackupOwner.table)),
     Stream.runCollect
   )
   const { header } = entries.find((entry) => entry.kind === "header")!
   yield* requireKnownSchema(path, header)
   const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
-  return { path, source, header, owner, hasAccounts, isOfCopy } satisfies Checked
+  return { path, source, header, owner, hasAccounts } satisfies Checked
 })
 
 /** Fails if the settings lack an encryption key of the backup. With `withoutKey`, returns the missing ids instead. */

@@ -7,6 +7,7 @@ import { AdminError } from "../admin/AdminError.ts"
 import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import * as Restore from "../backup/Restore.ts"
 import * as Choice from "../backup/restore/Choice.ts"
+import { refusalOfCopy } from "../backup/restore/CopyMedia.ts"
 import * as Preview from "../backup/restore/Preview.ts"
 import * as Find from "../backup/scheduled/Find.ts"
 import * as Manifest from "../backup/site/Manifest.ts"
@@ -43,6 +44,7 @@ const examine = Effect.fnUntraced(function*({ address, identity, withoutKey }: O
   const [configuration, { source }] = [yield* load, yield* Find.one(address, identity)]
   const { header } = yield* Preview.of(source)
   yield* Restore.requireKnownSchema(source.name, header)
+  if (header.isCopy) return yield* refusalOfCopy(source.name)
   const missing = Keys.missingOf(Keys.keyringOf(configuration), header.keys ?? [])
   if (missing.length > 0 && !withoutKey) {
     return yield* refuse(

@@ -318,7 +318,7 @@ describe("an upgrade", () => {
     assert.include(await go({}, release(76)), `  rookery restore --replace ${file} --exact\n`)
   })
 
-  it("--restore --replace refuses without --exact, before it stops the server", async (test) => {
+  it("--restore --replace refuses without --exact, and the backup of a copy, before it stops the server", async (test) => {
     const { answers, at, go, ran } = setUp(test)
     await go({ domain })
     const address = at("/file")
@@ -334,15 +334,19 @@ describe("an upgrade", () => {
         sequences: []
       }
     }
-    put(
-      address,
-      Buffer.concat(await Effect.runPromise(Stream.runCollect(encode(Stream.succeed({ kind: "header", header })))))
-    )
+    const write = async (header) =>
+      put(
+        address,
+        Buffer.concat(await Effect.runPromise(Stream.runCollect(encode(Stream.succeed({ kind: "header", header })))))
+      )
+    await write(header)
     answers["env"] = "/var/lib/rookery has a server\naccounts: 3\n"
     const restore = { address, replace: true, exact: false, withoutKey: false, acceptLostMedia: true }
     const { message } = await go({ fronts: 0, restore }).catch((error) => error)
     assert.include(message, `install --restore ${address} --fronts 0 --replace --exact --accept-lost-media\n`)
-    assert.include(message, `  rookery bring-back ${address} --deleted-after ${header.createdAt}\n`)
+    assert.include(message, `  rookery bring-back ${address} --deleted-after ${header.createdAt} --accept-lost-media\n`)
+    await write({ ...header, isCopy: true })
+    await expect(go({ restore: { ...restore, exact: true } })).rejects.toThrow("the backup of a staging copy")
     assert.notInclude(ran.join(), "systemctl stop")
   })
 

@@ -21,19 +21,21 @@ const claim = Effect.fnUntraced(function*(place: MediaPlace) {
   })
 })
 
+export const refusalOfCopy = (path: string): AdminError =>
+  new AdminError({
+    message: `${path} is the backup of a staging copy. For a real server, restore a backup of the original. ` +
+      'For another copy, use "rookery restore" with --as-copy'
+  })
+
 /** Before a restore: returns the name of the media store if the restore gives a copy. A copy stays one. */
 export const claimIfCopy = Effect.fnUntraced(
-  function*({ isOfCopy, path }: Checked, asCopy: boolean, place: MediaPlace) {
+  function*({ header, path }: Checked, asCopy: boolean, place: MediaPlace) {
     if (asCopy) return yield* claim(place)
     // Undoing a restore makes the server what it was, whether a copy or not.
     if (SavedRows.isBeforeRestore(yield* load, path)) return undefined
     // A damaged database must not prevent the restore.
     if (yield* Effect.orElseSucceed(Copy.isCopy, () => false)) return yield* claim(place)
-    if (isOfCopy !== true) return undefined
-    return yield* new AdminError({
-      message: `${path} is the backup of a staging copy. For a real server, restore a backup of the original. ` +
-        "For another copy, add --as-copy"
-    })
+    return header.isCopy ? yield* refusalOfCopy(path) : undefined
   }
 )
 

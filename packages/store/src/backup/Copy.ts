@@ -18,10 +18,6 @@ export const mediaPlace = Effect.gen(function*() {
 
 export const isCopy = Effect.map(mediaPlace, (place) => place !== undefined)
 
-/** Whether these rows of a backup show that it is the backup of a copy. */
-export const hasMark = ({ json, table }: { readonly table: string; readonly json: string }): boolean =>
-  table === "cluster_settings" && (JSON.parse(json) as Array<Array<string>>).some((row) => row.includes(setting))
-
 /** Run it in the transaction of the restore. A server deletes only the backups that it has a record of. */
 export const mark = Effect.fnUntraced(function*(place: string) {
   const sql = yield* SqlClient.SqlClient

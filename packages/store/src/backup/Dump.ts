@@ -7,6 +7,7 @@ import { schemaLock } from "../db/Partitions.ts"
 import { states } from "../media/MediaRows.ts"
 import { hasReplicas, tryLongRead } from "../replicas/Routing.ts"
 import { neededKeys } from "../secrets/Rotation.ts"
+import { isCopy } from "./Copy.ts"
 import { isOurs, type Layout, quoted, readLayout, type Rows, runAll, sessionSettings } from "./Layout.ts"
 
 /** A batch aims at this many characters. The size of the previous batch says how many rows that are. */
@@ -24,6 +25,7 @@ export interface Dump {
   readonly pictureCount: number
   /** Whether some of `pictures` are video, audio or other files. */
   readonly hasClips: boolean
+  readonly isCopy: boolean
   readonly rows: Stream.Stream<Rows & { readonly count: number }, SqlError.SqlError>
   /** Keys of the objects that the rows refer to. */
   readonly pictures: Stream.Stream<string, SqlError.SqlError>
@@ -127,6 +129,7 @@ const openOn = (
       ...sizes!,
       layout,
       keys: yield* neededKeys,
+      isCopy: yield* isCopy,
       rows: inSession(Stream.onEnd(rows, Effect.andThen(runAll(["COMMIT", unlock]), afterRows))),
       pictures: inSession(Stream.flattenIterable(fetchAll(sql, "backup_pictures")))
     } satisfies Dump
