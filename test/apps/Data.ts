@@ -48,7 +48,6 @@ export const importInto = Effect.fnUntraced(function*(at: Datacenter, content: s
     file: yield* Effect.promise(() => TableFile.open(path)),
     app: "recipes",
     skipBadLines: false,
-    postCharactersMax: 500,
     host: "localhost",
     threshold: FanoutMode.defaultThreshold,
     ...more

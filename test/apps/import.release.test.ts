@@ -179,7 +179,7 @@ describe("the import of an app's data", () => {
         [post("c", "ann", at, { in_reply_to: "c" }), "in_reply_to: a post above it"],
         [post("d", "ann", "2020-02-30T00:00:00Z"), "created_at: expected a time"],
         [post("e", "ann", daysAgo(-1)), "created_at: it is in the future"],
-        [post("f", "ann", at, { text: "a".repeat(501) }), "text: has more than 500"],
+        [post("f", "ann", at, { text: "a".repeat(10_001) }), "text: has more than 10000"],
         [post("g", "ann", at, { custom: { a: "a".repeat(4_096) } }), "custom has 4104 bytes"],
         [post("h", "ann", at, { visibility: "direct" }), "visibility: "],
         [post("j", "ann", at, { text: "a".repeat(2_000_000) }), "it has more than 1 MB"]

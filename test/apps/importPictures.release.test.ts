@@ -16,7 +16,7 @@ import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { query } from "../datacenters/inProcess/People.ts"
 import { until } from "../datacenters/People.ts"
 import * as Apps from "./AppClient.ts"
-import { exportFrom, follow, importInto, linesOf, person, post, repost } from "./Data.ts"
+import { exportFrom, follow, importInto, like, linesOf, person, post, repost } from "./Data.ts"
 
 const setUp = Effect.fnUntraced(function*(datacenters: number) {
   const site = datacenters > 1 ? { site: "main" } : {}
@@ -39,6 +39,9 @@ const setUp = Effect.fnUntraced(function*(datacenters: number) {
     east,
     by,
     onlyOpen,
+    rename: (id: string, username: string) =>
+      client.ok("POST", `/api/x/app/accounts/${id}/rename`, { token: app.server.secret, json: { username } }),
+    setOptions: (json: object) => client.ok("PATCH", "/api/x/admin/settings", { ...olga, json }),
     statusesOf: (id: string) =>
       Effect.flatMap(by(id, "accounts/verify_credentials"), (me) => by(id, `accounts/${me.id}/statuses?limit=40`)),
     /** A front of these tests serves only its own cell's pictures, at the default port. */
@@ -171,6 +174,50 @@ it.live(
       const options = { app: "recipes", format: "jsonl", output, pictures: { folder: exported, objects } } as const
       const refusal = yield* Effect.flip(east.run(exportData(options, () => Effect.undefined)))
       assert.include(refusal.message, "set DATA_DIR, MEDIA_FOLDER")
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  240_000
+)
+
+it.live(
+  "an import takes an export whole after a rename, a lost picture and narrower options",
+  () =>
+    Effect.gen(function*() {
+      const [folder, from, to] = [yield* makeFolder, yield* setUp(1), yield* setUp(1)]
+      const long = `@bob ${"a".repeat(495)}`
+      const lines = [
+        person("ann"),
+        person("bob"),
+        post("long", "ann", "2021-01-01", { text: long }),
+        post("bold", "ann", "2021-01-02", { text: "**Hi**", content_type: "text/markdown" }),
+        post("lost", "ann", "2021-01-03", { text: null, pictures: ["dot.png"] }),
+        post("words", "ann", "2021-01-04", { pictures: ["dot.png"] }),
+        post("half", "ann", "2021-01-05", { text: null, pictures: ["dot.png", "sub/pur\u00e9e.jpg"] }),
+        post("photos", "ann", "2021-01-06", { text: null, pictures: Array(4).fill("sub/pur\u00e9e.jpg") }),
+        post("early", "bob", "2020-01-01", { in_reply_to: "lost" }),
+        like("bob", "lost"),
+        repost("bob", "lost", "2022-01-01")
+      ]
+      yield* from.run(linesOf(lines), folder)
+      const name = "b".repeat(30)
+      yield* from.rename("bob", name)
+      const objects = yield* from.east.run(Effect.service(MediaStore))
+      const lost = (yield* from.statusesOf("ann")).flatMap((status) => status.media_attachments)
+        .filter(({ url }) => url.endsWith(".webp")).map(({ url }) => url.split("/media/")[1])
+      yield* objects.remove(lost)
+
+      const exported = yield* Program.folder
+      const { leftOut, text } = yield* exportFrom(from.east, "jsonl", undefined, exported)
+      yield* to.setOptions({ formatting: false, quota_megabytes: 1 })
+      assert.strictEqual((yield* to.run(text, exported)).posts.written, 6)
+      assert.include(text, long.replace("bob", name))
+      assert.deepInclude(Object.fromEntries(leftOut), {
+        "pictures whose files are gone": 3,
+        "posts that have only attachments": 1,
+        "links of replies to posts that are not in the file": 1,
+        "likes that refer to something that is not in the file": 1,
+        "reposts that refer to something that is not in the file": 1
+      })
+      assert.strictEqual((yield* exportFrom(to.east, "jsonl", undefined, yield* Program.folder)).text, text)
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
   240_000
 )

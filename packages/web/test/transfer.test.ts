@@ -157,6 +157,11 @@ describe("a file to import", () => {
     }]])
   })
 
+  it("has Rookery's filters, with their posts", async () => {
+    const filter = { title: "Sport", context: ["home"], keywords: [], statuses: [{ id: "5", status_id: "7" }] }
+    expect((await planOf("filters.json", JSON.stringify([filter]))).entries).toMatchObject([{ posts: ["7"] }])
+  })
+
   it("of posts is named so, however large it is", async () => {
     const outbox = collection("outbox.json", [{ type: "Create", object: { content: "a".repeat(11_000_000) } }])
     await expect(planOf("outbox.json", outbox)).rejects.toMatchObject({ content: "posts" })

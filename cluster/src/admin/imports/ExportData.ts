@@ -2,6 +2,7 @@
  * Exports an app's data as the import reads it. The file depends only on what an import
  * keeps, so exporting what was imported gives it again.
  */
+import * as PostText from "@rookery/domain/formatting/PostText"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as Parts from "@rookery/domain/posts/Parts"
 import { atOneMoment } from "@rookery/store/graph/FollowSnapshot"
@@ -59,6 +60,16 @@ const obstacleOf = (post: ExportRows.Data["post"], parts: Parts.Parts): string |
   return hasContent(post.text, parts.custom, post.pictures) ? undefined : "posts that have only attachments"
 }
 
+/** Leaves out the parts that have no effect on the stored post, and that an import would refuse. */
+const effectiveParts = ({ parts: blob, text, visibility }: ExportRows.Data["post"]): Parts.Parts => {
+  const { feeds, format, ...parts } = Parts.read(blob)
+  return {
+    ...parts,
+    ...feeds !== undefined && visibility === "public" && { feeds },
+    ...format !== undefined && PostText.problemOf({ text, format }) === undefined && { format }
+  }
+}
+
 /** Takes the pictures out of a row, for an export without a folder. */
 const withoutPictures = (kind: Kind, row: ExportRows.Row, leaveOut: LeaveOut): ExportRows.Row => {
   if (kind !== "person" && kind !== "post") return row
@@ -83,7 +94,7 @@ const collect = (kind: Kind, row: ExportRows.Row, leaveOut: LeaveOut): ExportSta
   const post = row.data as ExportRows.Data["post"]
   // The kind `repost` has it.
   if (post.isRepost) return undefined
-  const parts = Parts.read(post.parts)
+  const parts = effectiveParts(post)
   const obstacle = obstacleOf(post, parts)
   leaveOut("attached videos, sounds and files", post.otherAttachments)
   if (obstacle !== undefined) {
@@ -156,9 +167,26 @@ export const exportData = <E, R>(
       Effect.flatMap(ExportRows.countAccounts(sql, app), (all) => Effect.forEach(kinds, (kind) => readAll(kind, all)))
     )
 
+    /** A post without its lost pictures may be empty. It must go before a reply, a like or a repost names it. */
+    const copyPictures = Effect.fnUntraced(function*(row: ExportStaging.Pictured) {
+      const { custom, pictures: files, text = "" } = yield* withFiles(lineOf("post", row))
+      if (files !== undefined || hasContent(text as string, JSON.stringify(custom))) {
+        return yield* staging.replacePost(row, JSON.stringify({ ...JSON.parse(row.data), pictures: files }))
+      }
+      leaveOut("posts that have only attachments", 1)
+      collected.post--
+      return yield* staging.removePost(row)
+    })
+
     const { head, textOf } = Formats.formats[options.format]
     const total = (counts: Counts): number => kinds.reduce((sum, kind) => sum + counts[kind], 0)
     yield* staging.analyze
+    let copied = 0
+    yield* Stream.runForEach(staging.picturedPosts, (rows) => {
+      onStep("pictures", copied / collected.post)
+      copied += rows.length
+      return Effect.forEach(rows, copyPictures, { discard: true })
+    })
     yield* options.output.write(head)
     for (const kind of kinds) {
       yield* Stream.runForEach(staging.lines(kind), (rows) => {
@@ -166,7 +194,7 @@ export const exportData = <E, R>(
         leaveOut("links of replies to posts that are not in the file", rows.filter((row) => row.isOrphan).length)
         onStep("writing", total(written) / total(collected))
         return Effect.flatMap(
-          Effect.forEach(rows, (row) => withFiles(lineOf(kind, row))),
+          Effect.forEach(rows, (row) => (kind === "person" ? withFiles : Effect.succeed)(lineOf(kind, row))),
           (lines) => options.output.write(lines.map(textOf).join(""))
         )
       })

@@ -40,7 +40,8 @@ export interface Field<A = unknown, Stored = never> {
 
 const personId = Values.id(Apps.isExternalId, Apps.externalIdRule)
 const postId = Values.id(Schema.is(ExternalId), "expected 1 to 128 characters, and no control characters")
-const username = Values.checked((name) => /^\w{1,30}$/.test(name), "must have 1 to 30 letters, digits and _")
+export const isUsername = (name: string): boolean => /^\w{1,30}$/.test(name)
+const username = Values.checked(isUsername, "must have 1 to 30 letters, digits and _")
 const name = Values.checked(
   (text) => TextLength.fits(text, displayNameMax),
   `has more than ${displayNameMax} characters`
@@ -68,10 +69,8 @@ const feeds = Values.refined(
 )
 
 /** The API takes all else for plain text. Here that would be for good, and nobody would see it. */
-const format = Values.refined(Values.text, (type, { formatting }): Values.Read<"markdown" | undefined> => {
-  if (formatNamed(type) === "markdown") {
-    return formatting ? Result.succeed("markdown") : Result.fail("the owner has not turned formatting on")
-  }
+const format = Values.refined(Values.text, (type): Values.Read<"markdown" | undefined> => {
+  if (formatNamed(type) === "markdown") return Result.succeed("markdown")
   return type.toLowerCase().startsWith(contentTypes.plain)
     ? Result.succeed(undefined)
     : Result.fail(`expected ${contentTypes.plain} or ${contentTypes.markdown}`)

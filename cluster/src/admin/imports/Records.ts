@@ -1,12 +1,14 @@
 /** Reads one line of an import by the table in Fields.ts, and checks what can be checked in it alone. */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import * as PostText from "@rookery/domain/formatting/PostText"
+import { postCharacters } from "@rookery/domain/instance/OptionLimits"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextLength from "@rookery/domain/text/TextLength"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { type Kind, kinds, type Staged } from "@rookery/store/imports/Staging"
 import { Predicate, Result } from "effect"
 import * as Fields from "./Fields.ts"
@@ -62,11 +64,14 @@ export const hasContent = (text: string, custom: string | undefined, pictures: R
 const causeOf = (result: Read<unknown>, name: string): string | undefined =>
   Result.isFailure(result) ? about(name, result.failure) : undefined
 
-const problemOfPost = (post: Fields.Line<"post">, { app, postCharactersMax }: Rules): string | undefined => {
+/** An export writes the current name of a renamed person, so the length of a name must not decide whether a post fits. */
+const withShortNames = (text: string): string => TextTokens.withNames(text, (name) => Fields.isUsername(name) ? "x" : name)
+
+const problemOfPost = (post: Fields.Line<"post">, { app }: Rules): string | undefined => {
   const { feeds = [], reply_policy = "everybody", text = "", visibility = "public" } = post
   if (!hasContent(text, post.custom, post.pictures)) return "text: is empty"
-  if (!TextLength.fitsInPost(text, postCharactersMax, post.spoiler_text)) {
-    return `text: has more than ${postCharactersMax} characters; POST_TEXT_MAX or the owner sets this limit`
+  if (!TextLength.fitsInPost(withShortNames(text), postCharacters.max, post.spoiler_text)) {
+    return `text: has more than ${postCharacters.max} characters`
   }
   const tooComplex = PostText.problemOf({ text, format: post.content_type })
   if (tooComplex !== undefined) return about("text", tooComplex)

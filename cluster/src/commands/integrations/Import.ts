@@ -58,8 +58,6 @@ export const command = Command.make(
         settings: Derive.front(configuration, "import")
       },
       dates: Option.getOrUndefined(dates),
-      postCharactersMax: configuration.postTextMax,
-      isPostLengthFixed: configuration.given.has("postTextMax"),
       host: hostOf(Derive.publicUrlOf(configuration)),
       threshold: Derive.entities(configuration).threshold
     }

@@ -14,9 +14,7 @@ import { useFiles } from "../Files.ts"
 const { folderWith } = useFiles()
 const rules = {
   now: Date.UTC(2026, 0),
-  postCharactersMax: 500,
   app: 7n,
-  formatting: true,
   shortcodes: new Set(["party"])
 }
 
@@ -98,8 +96,8 @@ describe("JSON Lines", () => {
 describe("a line", () => {
   const post = { type: "post", id: 1, author: 1, text: "a", created_at: "2021-05-04" }
   const like = { type: "like", person: 1, post: 1 }
-  const causeOf = (line: object, more = {}) =>
-    Result.getOrElse(Result.flip(Records.stage(1, line, { ...rules, ...more })), () => "good")
+  const causeOf = (line: object) =>
+    Result.getOrElse(Result.flip(Records.stage(1, line, rules)), () => "good")
 
   it("is refused for what the API refuses", () => {
     for (
@@ -117,12 +115,19 @@ describe("a line", () => {
         [{ type: "person", id: 1, username: "a", custom: [] }, "custom must be a JSON object"]
       ] as const
     ) assert.include(causeOf(line), cause)
-    assert.include(causeOf({ ...post, content_type: "text/markdown" }, { formatting: false }), "formatting")
   })
 
-  it("takes the plain content type while formatting is off", () => {
+  it("may be as long as any server allows, whatever names the people whom it mentions have now", () => {
+    const text = (name: string, more = "") => `@${name} `.repeat(100) + "a".repeat(9_700) + more
+    assert.strictEqual(causeOf({ ...post, text: text("b".repeat(30)) }), "good")
+    for (const long of [text("b", "a"), text("b".repeat(31))]) {
+      assert.strictEqual(causeOf({ ...post, text: long }), "text: has more than 10000 characters")
+    }
+  })
+
+  it("takes the defaults of fields", () => {
     const plain = { ...post, content_type: "text/plain", reply_policy: "everybody", feeds: [] }
-    assert.strictEqual(causeOf(plain, { formatting: false }), "good")
+    assert.strictEqual(causeOf(plain), "good")
   })
 })
 

@@ -124,13 +124,8 @@ const withCurrentNames = (post: Post, renamed: ReadonlyMap<AccountId, string>): 
   const names = new Map(
     post.mentions.flatMap(({ id, username }) => renamed.has(id) ? [[username.toLowerCase(), renamed.get(id)!]] : [])
   )
-  let { text } = post
-  for (const part of names.size === 0 ? [] : TextTokens.parse(text).toReversed()) {
-    if (part.kind !== "mention") continue
-    const name = names.get(part.name.toLowerCase()) ?? part.name
-    text = text.slice(0, part.start + 1) + name + text.slice(part.start + 1 + part.name.length)
-  }
-  return { ...post, text }
+  if (names.size === 0) return post
+  return { ...post, text: TextTokens.withNames(post.text, (name) => names.get(name.toLowerCase()) ?? name) }
 }
 
 /** In all cells. */

@@ -23,6 +23,12 @@ export interface Exported extends Partial<Pick<Staged, "id" | "other" | "otherPe
   readonly isOrphan?: boolean
 }
 
+/** A post that may have pictures. */
+export interface Pictured extends Exported {
+  /** The row's `ctid`, which needs no index. */
+  readonly place: string
+}
+
 const columns =
   'account bigint, key text COLLATE "C", reply_to text COLLATE "C", id text COLLATE "C", at float8, data text'
 
@@ -74,6 +80,12 @@ export const make = Effect.fnUntraced(function*(batchSize: number) {
     },
     /** Call it between the last `add` and the first `lines`. */
     analyze: run(sql.unsafe(`ANALYZE ${kinds.map((kind) => `collected_${kind}`).join()}`)),
+    picturedPosts: batchesOf<Pictured>(sql`
+      SELECT r.ctid::text AS place, r.id, a.id AS person, r.at, r.data
+      FROM collected_post r JOIN collected_person a USING (account) WHERE r.data LIKE '%"pictures":[{%'`),
+    replacePost: ({ place }: Pictured, data: string) =>
+      run(sql`UPDATE collected_post SET data = ${data} WHERE ctid = ${place}::tid`),
+    removePost: ({ place }: Pictured) => run(sql`DELETE FROM collected_post WHERE ctid = ${place}::tid`),
     lines: (kind: Kind) => batchesOf<Exported>(sql.literal(queries[kind]))
   }
 })

@@ -28,14 +28,15 @@ const noteIn: ReadItem = ({ account, note }, hosts) => {
 
 const millisOf = (time: string): number => IsoTime.instantOrDayOf(time, IsoTime.local) ?? NaN
 
-/** The server checks the values. A filter that has expired stays so. Mastodon names its posts by their addresses. */
+/** The server checks the values. A filter that has expired stays so. Mastodon names its posts by their addresses, and Rookery by their ids. */
 const filterIn: ReadItem = ({ action, context, expires_at: end, statuses, title, ...more }, hosts) => {
   const keywords = more["keywords"] ?? more["keywords_attributes"]
   if (!isText(title) || !Array.isArray(context) || !Array.isArray(keywords) || !keywords.every(isItem)) return undefined
   const expiresIn = isText(end) ? Math.max(1, Math.round((millisOf(end) - Date.now()) / 1_000)) : null
   if (Number.isNaN(expiresIn)) return undefined
   const named = (Array.isArray(statuses) ? statuses.filter(isText) : []).flatMap((uri) => postIn(uri, hosts) ?? [])
-  const posts = named.filter((address) => isHere(address, hosts)).map(({ name }) => name)
+  const ids = (Array.isArray(statuses) ? statuses.filter(isItem) : []).map((one) => one["status_id"]).filter(isText)
+  const posts = [...ids, ...named.filter((address) => isHere(address, hosts)).map(({ name }) => name)]
   if (keywords.length + posts.length === 0 && named.length > 0) return "elsewhere"
   const keywordsAttributes = keywords.map(({ keyword, whole_word: wholeWord }) => ({ keyword, wholeWord }))
   const filterAction = more["filter_action"] ?? action

@@ -1,10 +1,11 @@
-/** Stores the pictures of an import as uploads, so that they pass the same checks and limits. */
+/**
+ * Stores the pictures of an import as uploads, so that they pass the same checks. No quota applies, since an exported
+ * account may have uploaded its pictures before the owner lowered the quota.
+ */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Options from "@rookery/domain/instance/Options"
 import * as TerminalText from "@rookery/domain/text/TerminalText"
 import * as Disk from "@rookery/observe/Disk"
 import { IdSource } from "@rookery/store/ids/IdSource"
-import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { AttachmentStore, type ProfilePicture, unattachedMax } from "@rookery/store/media/AttachmentStore"
 import type { MediaStore } from "@rookery/store/media/MediaStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -25,8 +26,7 @@ export const make = Effect.fnUntraced(function*<E>(
   refuse: (message: string) => E
 ) {
   const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects }
-  const { quota_megabytes } = Options.ofStored(yield* (yield* InstanceStore).options)
-  const upload = MediaUpload.make(stores, { ...limits, quotaMegabytes: () => quota_megabytes })
+  const upload = MediaUpload.make(stores, limits)
 
   const store = Effect.fnUntraced(
     function*<A>(file: string, add: (bytes: Uint8Array) => Effect.Effect<A, ApiError | StoreError>) {
