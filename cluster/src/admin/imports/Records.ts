@@ -65,7 +65,8 @@ const causeOf = (result: Read<unknown>, name: string): string | undefined =>
   Result.isFailure(result) ? about(name, result.failure) : undefined
 
 /** An export writes the current name of a renamed person, so the length of a name must not decide whether a post fits. */
-const withShortNames = (text: string): string => TextTokens.withNames(text, (name) => Fields.isUsername(name) ? "x" : name)
+const withShortNames = (text: string): string =>
+  TextTokens.withNames(text, (name) => Fields.isUsername(name) ? "x" : name)
 
 const problemOfPost = (post: Fields.Line<"post">, { app }: Rules): string | undefined => {
   const { feeds = [], reply_policy = "everybody", text = "", visibility = "public" } = post

@@ -96,8 +96,7 @@ describe("JSON Lines", () => {
 describe("a line", () => {
   const post = { type: "post", id: 1, author: 1, text: "a", created_at: "2021-05-04" }
   const like = { type: "like", person: 1, post: 1 }
-  const causeOf = (line: object) =>
-    Result.getOrElse(Result.flip(Records.stage(1, line, rules)), () => "good")
+  const causeOf = (line: object) => Result.getOrElse(Result.flip(Records.stage(1, line, rules)), () => "good")
 
   it("is refused for what the API refuses", () => {
     for (

@@ -9,7 +9,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
-import { type ApiError, loginDisabled, notFound } from "../http/Errors.ts"
+import { ApiError, loginDisabled, notFound } from "../http/Errors.ts"
 import * as Input from "../http/input/Input.ts"
 import * as LinkHeader from "../http/LinkHeader.ts"
 import type { Request } from "../http/Route.ts"
@@ -27,6 +27,13 @@ export const found = <A>(value: A | undefined): Effect.Effect<A, ApiError> =>
 /** Returns an id among the parameters of the path; 404 if it is invalid. */
 export const idIn = (request: Request, place = 0): Effect.Effect<bigint, ApiError> =>
   found(Snowflake.parse(request.params[place]!))
+
+/** The error of an edit whose record another edit has changed since it was read. */
+export const outdated = new ApiError({ status: 409, error: "Other requests are changing this record: try again" })
+
+/** Starts an `outdated` edit again, so that simultaneous edits of different fields all hold. */
+export const retryIfOutdated = <A, E>(edit: Effect.Effect<A, E>): Effect.Effect<A, E> =>
+  Effect.retry(edit, { times: 3, while: (error) => error === outdated })
 
 export const viewerOf = (request: Request): Account | undefined => request.identity?.account
 

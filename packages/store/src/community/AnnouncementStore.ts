@@ -110,9 +110,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           logged(audit, "save_announcement")
         )
       ),
-    /** Returns undefined if there is no such announcement. */
+    /** Returns undefined if the announcement is no longer `before`. */
     change: (
-      id: bigint,
+      before: Announcement,
       draft: AnnouncementDraft,
       audit: AuditInfo
     ): Stored<Announcement | undefined> =>
@@ -122,7 +122,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           sql<Announcement>`
           UPDATE announcements SET text = ${storedText(draft)}, starts_at = ${time(draft.startsAt)},
             ends_at = ${time(draft.endsAt)}, updated_at = clock_timestamp()
-          WHERE id = ${id} RETURNING ${columns}`,
+          WHERE id = ${before.id} AND (text, ${millis("starts_at")}, ${millis("ends_at")})
+            IS NOT DISTINCT FROM (${storedText(before)}::text, ${before.startsAt}::float8, ${before.endsAt}::float8)
+          RETURNING ${columns}`,
           logged(audit, "save_announcement")
         )
       ),

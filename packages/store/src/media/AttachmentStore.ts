@@ -110,6 +110,21 @@ interface OwnRow {
 const isStillShown = `(p.edited_at IS NULL OR p.content = ${textLocations.archived}
   OR p.media @> jsonb_build_array(jsonb_build_object('id', m.id::text)))`
 
+/** Changes the details of a picture that is in no post yet. Returns undefined if there is none. */
+export const updateDetails = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  id: MediaId,
+  change: Omit<MediaEdit, "id">
+): Sql<Media | undefined> =>
+  Effect.map(
+    sql<OwnRow>`
+      UPDATE media SET shown = shown || ${changeText(change)}::jsonb
+      WHERE id = ${id} AND account = ${account} AND purpose = ${purposes.post} AND post_id IS NULL
+        AND state <> ${states.expired} RETURNING shown`,
+    ([row]) => row && mediumOf(row.shown)
+  )
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const unused = sql`now() + ${unusedHours}::int * interval '1 hour'`
   const found = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
@@ -153,16 +168,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WHERE id = ${id} AND account = ${account} AND state <> ${states.expired}
         AND cardinality(objects) <= ${objectsMax - keys.length}::int RETURNING 1`
       .pipe(Effect.map(found), (write) => operation("AttachmentStore.addObjects", write))
-
-  /** Changes the details of a picture that is in no post yet. Returns undefined if there is none. */
-  const updateDetails = (account: AccountId, id: MediaId, change: Omit<MediaEdit, "id">): Sql<Media | undefined> =>
-    Effect.map(
-      sql<OwnRow>`
-        UPDATE media SET shown = shown || ${changeText(change)}::jsonb
-        WHERE id = ${id} AND account = ${account} AND purpose = ${purposes.post} AND post_id IS NULL
-          AND state <> ${states.expired} RETURNING shown`,
-      ([row]) => row && mediumOf(row.shown)
-    )
 
   /**
    * Returns who may load each picture. Leaves out pictures that may no longer be served. Leaves out
@@ -285,7 +290,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           (rows) => rows.map(({ id }) => id)
         ),
       access,
-      updateDetails,
+      updateDetails: (account: AccountId, id: MediaId, change: Omit<MediaEdit, "id">) =>
+        updateDetails(sql, account, id, change),
       discardUnused,
       /**
        * Marks expired pictures, so that nothing can use them again. Returns them, and those marked earlier but not

@@ -122,7 +122,12 @@ const hideDeleted = (
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const columns = sql.literal(accountColumns)
 
-  const accounts = (suspended: boolean | undefined, query: CursorQuery, onlyUnconfirmed: boolean) => sql<AccountRow>`
+  const accounts = (
+    suspended: boolean | undefined,
+    query: CursorQuery,
+    onlyUnconfirmed: boolean,
+    only?: AccountId
+  ) => sql<AccountRow>`
     SELECT ${columns} FROM accounts a
     WHERE a.username <> '' AND NOT a.gone AND ${
       sql.literal(
@@ -130,7 +135,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       )
     }
       AND ${sql.literal(onlyUnconfirmed ? `a.id IN (${unconfirmed})` : "true")}
-      AND ${sql.literal(suspended === true ? "true" : isPerson("a.id"))} AND ${pageBy(sql, "a.id", query)}`
+      AND ${only === undefined ? sql.literal(suspended === true ? "true" : isPerson("a.id")) : sql`a.id = ${only}`}
+      AND ${pageBy(sql, "a.id", query)}`
 
   const log = (
     account: AccountId | undefined,
@@ -167,9 +173,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       accounts: (
         suspended: boolean | undefined,
         query: CursorQuery,
-        onlyUnconfirmed = false
+        onlyUnconfirmed = false,
+        only?: AccountId
       ): Sql<ReadonlyArray<ModeratedAccount>> =>
-        Effect.map(accounts(suspended, query, onlyUnconfirmed), (rows) => newestFirst(query, rows.map(accountOf))),
+        Effect.map(
+          accounts(suspended, query, onlyUnconfirmed, only),
+          (rows) => newestFirst(query, rows.map(accountOf))
+        ),
       account: (id: AccountId): Sql<ModeratedAccount | undefined> =>
         Effect.map(
           sql<AccountRow>`SELECT ${columns} FROM accounts a WHERE a.id = ${id}`,

@@ -5,7 +5,7 @@
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
-import type { Media } from "@rookery/domain/media/Media"
+import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import { PostDraft } from "@rookery/domain/posts/Post"
 import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import { Context, Effect, Exit, Schema } from "effect"
@@ -14,7 +14,7 @@ import { isDeepStrictEqual } from "node:util"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import * as GroupNames from "../groups/GroupNames.ts"
-import { unusedHours } from "../media/AttachmentStore.ts"
+import { unusedHours, updateDetails } from "../media/AttachmentStore.ts"
 import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
@@ -53,6 +53,8 @@ export interface ScheduleChange {
   readonly draft?: PostDraft | undefined
   /** The stored draft from which `draft` was made. */
   readonly basis: PostDraft
+  /** Changes to the details of its attachments. */
+  readonly media?: ReadonlyArray<MediaEdit>
   readonly time?: Pick<NewScheduledPost, "leadMillis" | "scheduledAt"> | undefined
 }
 
@@ -214,7 +216,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       ([row]) => row
     )
 
-  const change = (account: AccountId, id: bigint, { basis, draft, time }: ScheduleChange) =>
+  const change = (account: AccountId, id: bigint, { basis, draft, media: edits = [], time }: ScheduleChange) =>
     sql.withTransaction(Effect.gen(function*() {
       const refusal = time && (yield* refusalOf(account, time, id))
       const row = yield* lock(account, id)
@@ -228,6 +230,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
         const stored = JSON.stringify(encodeDraft(draft))
         yield* sql`UPDATE scheduled_posts SET draft = ${stored}::jsonb, media = ${int8s(media)} WHERE id = ${id}`
       }
+      for (const { id: attachment, ...details } of edits) yield* updateDetails(sql, account, attachment, details)
       if (time !== undefined) {
         const at = new Date(time.scheduledAt)
         yield* sql`UPDATE scheduled_posts SET scheduled_at = ${at}, attempt_at = ${at}, failure = NULL WHERE id = ${id}`

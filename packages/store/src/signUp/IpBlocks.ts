@@ -2,6 +2,7 @@
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { isDeepStrictEqual } from "node:util"
 import { operation, storable, type Stored, texts } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
@@ -34,7 +35,12 @@ export const make = (sql: SqlClient.SqlClient) => {
   const columns = sql.literal(table.columns)
   const inForce = sql.literal(`FROM ip_blocks WHERE ${isInForce}`)
 
-  const save = Effect.fnUntraced(function*(id: bigint | undefined, block: NewIpBlock, audit: AuditInfo) {
+  const save = Effect.fnUntraced(function*(before: IpBlock | undefined, block: NewIpBlock, audit: AuditInfo) {
+    const id = before?.id
+    if (id !== undefined) {
+      const [current] = yield* sql<IpBlock>`SELECT ${columns} ${inForce} AND id = ${id}`
+      if (!isDeepStrictEqual(current, before)) return "Outdated"
+    }
     const network = sql`network(${block.ip}::text::inet)`
     const [others] = yield* sql<{ count: number; isTaken: boolean | null }>`
       SELECT count(*)::int AS count, bool_or(ip = ${network}) AS "isTaken" ${inForce} AND id <> ${id ?? 0n}`
@@ -45,10 +51,9 @@ export const make = (sql: SqlClient.SqlClient) => {
       ? sql<IpBlock>`INSERT INTO ip_blocks (ip, severity, comment, expires_at) VALUES ${values} RETURNING ${columns}`
       : sql<IpBlock>`
         UPDATE ip_blocks SET (ip, severity, comment, expires_at) = ${values} WHERE id = ${id} RETURNING ${columns}`
-    if (saved === undefined) return "Missing"
     const action = id === undefined ? "block_network" : "change_network_block"
-    yield* ModerationLog.record(sql, audit, action, { subject: `${saved.ip} (${saved.severity})` })
-    return saved
+    yield* ModerationLog.record(sql, audit, action, { subject: `${saved!.ip} (${saved!.severity})` })
+    return saved!
   })
 
   return {
@@ -69,12 +74,13 @@ export const make = (sql: SqlClient.SqlClient) => {
         )
       ),
     /**
-     * Changes the block `id`, or adds one. `Taken`: another block has this network. `Full`: there are `ipBlocksMax`.
+     * Changes the block `before`, or adds one. `Taken`: another block has this network. `Full`: there are `ipBlocksMax`.
+     * `Outdated`: the block was changed or removed since it was read.
      */
     save: (
-      id: bigint | undefined,
+      before: IpBlock | undefined,
       block: NewIpBlock,
       audit: AuditInfo
-    ): Stored<IpBlock | "Full" | "Missing" | "Taken"> => BlockList.changeAlone(sql, table, save(id, block, audit))
+    ): Stored<IpBlock | "Full" | "Outdated" | "Taken"> => BlockList.changeAlone(sql, table, save(before, block, audit))
   }
 }

@@ -65,6 +65,7 @@ export const follows = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await bob("GET v1/endorsements")
   await members(`GET v1/accounts/${idOf(bob)}/endorsements`)
   await ann.vary(`v1/accounts/${idOf(bob)}/endorsements`, paging)
+  await members(`GET v1/accounts/${idOf(bob)}/endorsements?min_id=0&limit=1`)
   await bob.vary("v1/endorsements", paging)
   await bob(`POST v1/accounts/${idOf(ann)}/unendorse`)
   await bob(`POST v1/accounts/${idOf(cat)}/unpin`)

@@ -64,7 +64,7 @@ const update = <A>(deps: Needs, path: string, render: Render<A>) =>
       personal("PATCH", path, "write:accounts", (request, me) =>
         Effect.gen(function*() {
           const input = yield* ProfileInput.decode(request.fields)
-          const [change, parts] = [yield* ProfileInput.changeOf(input), yield* CropInput.partsOf(input)]
+          const [change, parts] = [yield* ProfileInput.changeOf(input), yield* CropInput.partsOf(request, input)]
           for (const { file, which } of uploadsOf(request)) {
             yield* deps.mediaUpload.setPicture(me.id, which, file, parts[which])
           }

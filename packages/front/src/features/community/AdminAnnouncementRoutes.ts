@@ -10,7 +10,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import { actOf, administrative, decodeReason } from "../moderation/AdminAccess.ts"
-import { found, idIn } from "../RouteSteps.ts"
+import { found, idIn, outdated, retryIfOutdated } from "../RouteSteps.ts"
 import * as AnnouncementJson from "./AnnouncementJson.ts"
 import type { Community } from "./Community.ts"
 import * as CommunitySchemas from "./CommunitySchemas.ts"
@@ -111,9 +111,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       },
       Effect.fnUntraced(function*(request, me) {
         const id = yield* idIn(request)
-        const draft = yield* read(request, yield* found((yield* announcements.all).find((one) => one.id === id)))
-        return yield* saved(yield* found(yield* announcements.change(id, draft, yield* actOf(request, me))))
-      })
+        const before = yield* found((yield* announcements.all).find((one) => one.id === id))
+        const changed = yield* announcements.change(before, yield* read(request, before), yield* actOf(request, me))
+        return yield* changed === undefined ? Effect.fail(outdated) : saved(changed)
+      }, (edit) => retryIfOutdated(edit))
     ),
     administrative(
       deps,

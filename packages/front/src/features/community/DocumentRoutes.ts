@@ -36,9 +36,10 @@ const read = Effect.fnUntraced(function*(request: Request) {
   const kind = yield* kindIn(request)
   const input = yield* decode(request.fields)
   const today = dayOf(yield* Clock.currentTimeMillis)
-  const start = IsoTime.dayOf(kind === "about" ? today : input.effective_date || today)
+  const start = IsoTime.dayOf(input.effective_date || today)
   if (start === undefined) return yield* refuse("Effective date must be a date such as 2026-01-31")
-  const day = dayOf(start)
+  if (kind === "about" && dayOf(start) > today) return yield* refuse("The page about the server always applies at once")
+  const day = kind === "about" ? today : dayOf(start)
   if (day < today) {
     return yield* refuse(`Effective date must be ${today} or later, since earlier versions cannot change`, "too_early")
   }

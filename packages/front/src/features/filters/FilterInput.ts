@@ -140,7 +140,9 @@ export const withV1Input = (
 ): Effect.Effect<Filter, ApiError> => Effect.flatMap(Clock.currentTimeMillis, (now) => {
   const { irreversible, phrase, whole_word } = input
   const changed = withKeywordInput(keyword, { keyword: phrase ?? null, whole_word: whole_word ?? null })
-  const action = irreversible === undefined || irreversible === null ? filter.action : irreversible ? "hide" : "warn"
+  // Version 1 shows both `warn` and `blur` as not irreversible.
+  const hides = filter.action === "hide"
+  const action = (irreversible ?? hides) === hides ? filter.action : hides ? "warn" : "hide"
   const next: Filter = {
     ...withShared(filter, input, now),
     action,

@@ -163,7 +163,7 @@ const update = (deps: Needs) =>
   personal("PATCH", `${path}/:id`, "write:accounts", (request, me) =>
     Effect.gen(function*() {
       const { avatar_crop, header_crop, visibility, ...input } = yield* decodeChange(request.fields)
-      const parts = yield* CropInput.partsOf({ avatar_crop, header_crop })
+      const parts = yield* CropInput.partsOf(request, { avatar_crop, header_crop })
       const change = { ...yield* changeOf(deps, input) }
       const { group } = yield* GroupAccess.actorIn(deps, request, "moderator", "settings")
       if (visibility && visibility !== group.visibility) {

@@ -5,6 +5,7 @@ import type { Focus, MediaEdit } from "@rookery/domain/media/Media"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, withCode } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 
 /** Maximum length of the focus: two numbers with many digits. */
@@ -59,7 +60,7 @@ export const Attached = {
   media_attributes: Input.maybe(Input.orBlank(Input.rowsOf(Input.orBlank(Attributes), idsSentMax)))
 }
 
-type AttachedInput = Schema.Struct.Type<typeof Attached>
+export type AttachedInput = Schema.Struct.Type<typeof Attached>
 
 const attributesOf = ({ media_attributes }: AttachedInput): ReadonlyArray<typeof Attributes.Type> =>
   Input.nonBlank<typeof Attributes.Type>(Object.values(media_attributes ?? []))
@@ -89,6 +90,11 @@ export const editsOf = (
     const attributes = attributesOf(input)
     const ids = (yield* idsOf(input)) ?? (attributes.length === 0 ? undefined : currentIds)
     if (ids === undefined) return undefined
+    // With `media_ids`, apps also describe the attachments that they have just removed.
+    const unknown = (input.media_ids ?? null) !== null
+      ? undefined
+      : attributes.find(({ id }) => !ids.includes(MediaId.make(id)))
+    if (unknown !== undefined) return yield* refuse(`media_attributes: the post has no attachment ${unknown.id}`)
     const sent = new Map(attributes.map((one) => [one.id, one]))
     return yield* Effect.forEach(
       ids,

@@ -3,7 +3,6 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import type { Post } from "@rookery/domain/posts/Post"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { ModeratedAccount, ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -76,15 +75,6 @@ const shown = (
       )
   )
 
-const named = (deps: Needs, username: string): Effect.Effect<ReadonlyArray<ModeratedAccount>, StoreError> =>
-  Effect.flatMap(
-    deps.accounts.byUsername(username.replace(/^@/, "")),
-    (row) =>
-      row === undefined
-        ? Effect.succeed([])
-        : Effect.map(deps.moderation.account(row.id), (one) => one === undefined ? [] : [one])
-  )
-
 const list = (deps: Needs) =>
   moderating(deps, "GET", "accounts", "admin:read:accounts", {
     summary: "Accounts, newest first",
@@ -98,9 +88,10 @@ const list = (deps: Needs) =>
   }, (request, me) =>
     Effect.gen(function*() {
       const { suspended, unconfirmed, username, ...paging } = yield* decodeFilter(request.fields)
-      const found = username === undefined
-        ? yield* deps.moderation.accounts(suspended, Input.cursorQuery(paging), unconfirmed)
-        : yield* named(deps, username)
+      const named = username === undefined ? undefined : yield* deps.accounts.byUsername(username.replace(/^@/, ""))
+      const found = username !== undefined && named === undefined
+        ? []
+        : yield* deps.moderation.accounts(suspended, Input.cursorQuery(paging), unconfirmed, named?.id)
       return { ...Answer.json(yield* entities(deps, me.id, found)), link: linkOf(deps, request, found) }
     }))
 

@@ -116,3 +116,11 @@ export const editOf = (
     (poll) => poll && seconds === undefined ? { ...poll, endsAt: current.expiresAt } : poll
   )
 }
+
+/** Refuses other flags for a poll that an edit leaves alone because it has ended, or soon will. */
+export const checkKept = (given: Given, current: Poll | undefined): Effect.Effect<void, ApiError> => {
+  if (!given || current === undefined) return Effect.void
+  const isSame = (given.multiple ?? current.multiple) === current.multiple &&
+    (given.hide_totals ?? current.hideTotals) === current.hideTotals
+  return isSame ? Effect.void : refuse("The end of the poll is too soon", "too_early")
+}

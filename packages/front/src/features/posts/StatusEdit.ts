@@ -15,6 +15,7 @@ import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account, Identity } from "../auth/Identity.ts"
@@ -69,6 +70,11 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const current = item.rendered.post
   if (current.author !== me.id) return yield* Effect.fail(notFound())
   yield* deps.reader.checkAct(me, item)
+  yield* StatusInput.checkExternalId(sent.external_id, current)
+  const group = Input.idOf(sent.group_id)
+  if (group !== undefined && group !== Groups.of(current)) {
+    return yield* refuse("An edit cannot move a post into a group. Write a new post there instead", "other_group")
+  }
   const now = yield* Clock.currentTimeMillis
   const given = QuirkEdits.translate(identity?.quirks, sent, current, now)
   const input = typeof given.status === "string"
@@ -78,6 +84,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const hasMedia = (media ?? current.media).length > 0
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll
   const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, now)
+  if (poll === undefined && !replaces(input)) yield* PollInput.checkKept(input.poll, current.poll)
   const quoting = yield* QuoteInput.ofEdit(input, current)
   const replying = yield* ReplyInput.ofChange(input, current)
   // An import can make a post that has only custom fields and a content warning.

@@ -1,11 +1,13 @@
 /** Parses and checks the input for a new or edited status. */
 import { ExternalId } from "@rookery/domain/posts/ExternalIds"
+import * as Parts from "@rookery/domain/posts/Parts"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import { visibilities } from "@rookery/domain/posts/Post"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, textTooLarge, withCode } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
@@ -17,13 +19,17 @@ import * as PartsInput from "./PartsInput.ts"
 
 const Visibility = Schema.Union([Schema.Literals(visibilities), Schema.Literal("")])
 
+const isLanguage = Schema.makeFilter<string>((tag) =>
+  tag === "" || Input.languageOf(tag) !== undefined || "expected a code such as en"
+)
+
 export const decodeStatus = Input.decoder(Schema.Struct({
   status: Input.maybe(Input.Text),
   in_reply_to_id: Input.MaybeId,
   sensitive: Input.maybe(Input.Flag),
   spoiler_text: Input.maybe(Input.Text),
   visibility: Input.maybe(Visibility),
-  language: Input.maybe(Input.Text.check(Input.noPlaceholder)),
+  language: Input.maybe(Input.Text.check(isLanguage)),
   allowed_mentions: AllowedMentions,
   ...MediaInput.Attached,
   poll: PollInput,
@@ -36,6 +42,13 @@ export const decodeStatus = Input.decoder(Schema.Struct({
 }))
 
 export type StatusInput = Effect.Success<ReturnType<typeof decodeStatus>>
+
+/** An edit may send the post's external id back. */
+export const checkExternalId = (
+  sent: StatusInput["external_id"],
+  { parts }: Pick<PostDraft, "parts">
+): Effect.Effect<void, ApiError> =>
+  !sent || sent === Parts.read(parts).externalId ? Effect.void : refuse("An edit cannot change the external id")
 
 type Defaults = Pick<AccountRow, "defaultPrivacy" | "defaultSensitive" | "defaultLanguage">
 

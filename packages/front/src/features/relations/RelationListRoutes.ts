@@ -90,8 +90,9 @@ const endorsements = (deps: Needs): Read => (account, query) =>
     const people = yield* FeaturedProfiles.remotePeopleOf(deps, account)
     if (people === undefined) return yield* deps.relations.list("endorsements", account, query)
     const listed = people.map((id, i) => ({ id, cursor: BigInt(people.length - i) }))
-    const { after = 0n, before = BigInt(people.length + 1), limit } = query
-    return { accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit) }
+    const { after = 0n, before = BigInt(people.length + 1), limit, upwards } = query
+    const within = listed.filter(({ cursor }) => cursor > after && cursor < before)
+    return { accounts: upwards === true ? within.slice(-limit) : within.slice(0, limit) }
   })
 
 /** People see their own lists complete, whoever blocks whom, and moderators those of their group. */

@@ -129,6 +129,10 @@ const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>
       : { ...nothing, accounts: yield* accountList(deps, [account.id], viewer, Rules.isFound) }
   })
 
+/** Applies `type` and `offset` to the one result of a URL. */
+const narrowed = ({ offset, type }: SearchInput) => (found: Found): Found =>
+  !type ? found : { ...nothing, [type]: Number(offset ?? 0) > 0 ? [] : found[type] }
+
 const groupOf = (deps: Needs, viewer: Account | undefined, input: SearchInput) => {
   const given = Input.idOf(input.group_id)
   if (given === undefined || viewer === undefined) return Effect.undefined
@@ -153,7 +157,7 @@ const makeFind = (
     const accounts = wants("accounts") && !/^[#\uff03]/.test(text)
       ? yield* SearchAccounts.namesPage(deps, viewer, {
         text,
-        following: input.following === true && viewer !== undefined,
+        following: input.following === true,
         limit,
         offset
       })
@@ -185,6 +189,9 @@ const checkAccess = (viewer: Account | undefined, input: SearchInput) => {
   if (viewer !== undefined) return Effect.void
   if (Number(input.offset ?? 0) > 0) {
     return Effect.fail(unauthorized("Search queries pagination is not supported without authentication"))
+  }
+  if (input.following === true) {
+    return Effect.fail(unauthorized("A search among followed accounts needs authentication"))
   }
   return input.resolve === true
     ? Effect.fail(unauthorized("Search queries that resolve remote resources are not supported without authentication"))
@@ -222,16 +229,16 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
               const path = ownPath(deps, text)
               const find = path === undefined
                 ? makeFind(deps, request, input, text, offsetCursors)
-                : atPath(deps, viewer, path)
+                : Effect.map(atPath(deps, viewer, path), narrowed(input))
               return yield* answer(deps, viewer, text === "" ? nothing : yield* find)
             }))
         )
       ),
       {
-        summary: "Search accounts, hashtags and posts. Posts, `offset` and `resolve` need a token",
+        summary: "Search accounts, hashtags and posts. Posts, `following`, `offset` and `resolve` need a token",
         input: decode,
         fields: {
-          q: "Words, a name, or a URL of this server",
+          q: "Words, a name, or a URL of this server. Only `type` and `offset` narrow the result of a URL",
           offset: "How many to skip. It needs `type`",
           following: "Only accounts that I follow",
           account_id: "Only posts by this account",

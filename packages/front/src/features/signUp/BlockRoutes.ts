@@ -15,7 +15,7 @@ import type { Exactly } from "../../http/json/Mismatches.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Request, type Route } from "../../http/Route.ts"
 import { actOf, decodeReason, staffRoute } from "../moderation/AdminAccess.ts"
-import { found, idIn } from "../RouteSteps.ts"
+import { found, idIn, outdated, retryIfOutdated } from "../RouteSteps.ts"
 import { networkIn } from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
 import type { Joining } from "./Joining.ts"
@@ -204,9 +204,9 @@ const networkBlockIn = (request: Request, before: Partial<IpBlock>) =>
   })
 
 const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<IpBlock> => {
-  const save = (request: Request, audit: AuditInfo, before: Partial<IpBlock> = {}) =>
+  const save = (request: Request, audit: AuditInfo, before?: IpBlock) =>
     Effect.gen(function*() {
-      const saved = yield* ipBlocks.save(before.id, yield* networkBlockIn(request, before), audit)
+      const saved = yield* ipBlocks.save(before, yield* networkBlockIn(request, before ?? {}), audit)
       if (saved === "Taken") return yield* refuse("Ip has already been taken", "duplicate")
       if (saved === "Full") {
         return yield* refuse(
@@ -215,7 +215,7 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
           SignUp.ipBlocksMax
         )
       }
-      return saved === "Missing" ? yield* Effect.fail(notFound()) : saved
+      return saved === "Outdated" ? yield* Effect.fail(outdated) : saved
     })
   return {
     name: "ip_blocks",
@@ -235,7 +235,7 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
     update: (request, audit) =>
       Effect.gen(function*() {
         return yield* save(request, audit, yield* found(yield* ipBlocks.byId(yield* idIn(request))))
-      }),
+      }).pipe(retryIfOutdated),
     afterChange: inMemory.reload
   }
 }

@@ -258,9 +258,9 @@ export const has = (name: string): (fields: Fields) => boolean => Schema.is(Sche
 /** Maximum length of a language tag (RFC 5646), in characters. No registered tag is longer. */
 const languageTagMax = 64
 
-/** Returns the language of a language tag, such as `en` for `en-GB`. Undefined for an invalid tag. */
+/** Returns the language of a language tag, such as `en` for `en-GB` or `en_GB`. Undefined for an invalid tag. */
 export const languageOf = (tag: string): string | undefined =>
-  tag.length > languageTagMax ? undefined : /^([a-z]{2,3})(-[a-z0-9]{2,8})*$/i.exec(tag)?.[1]?.toLowerCase()
+  tag.length > languageTagMax ? undefined : /^([a-z]{2,3})([-_][a-z0-9]{1,8})*$/i.exec(tag)?.[1]?.toLowerCase()
 
 /** Parses the id in a path. Fails with 404 if it is not an id. */
 export const postId = (text: string): Exit.Exit<PostId, ApiError> => {

@@ -132,6 +132,7 @@ it.live("only a member gets a role, even that of a plain member", () =>
     const [owner, ann] = yield* Effect.forEach(["olga", "ann"], client.signUp)
     const group = yield* Groups.make(client, owner, "guild", { joining: "approval" })
     const appoint = (role: string) => group.call(owner, "PUT", `/members/${ann.id}`, { role })
+    assert.strictEqual((yield* group.call(owner, "POST", `/requests/${ann.id}/admit`)).status, 404)
     for (const step of [Effect.void, group.ok(ann, "POST", "/join")]) {
       yield* step
       for (const role of ["member", "moderator", "owner"]) {

@@ -156,7 +156,7 @@ describe("search of posts", () => {
         assert.deepStrictEqual(yield* statuses(client, ann, "by", { account_id: bob.id }), [his.id])
         assert.deepStrictEqual(yield* statuses(client, ann, "#fruit"), [his.id])
         for (const q of ["", " ", "!!", "-"]) assert.deepStrictEqual(yield* statuses(client, ann, q), [])
-        const at = (q: string, who?: Someone) => search(client, who, { q, type: "accounts" })
+        const at = (q: string, who?: Someone) => search(client, who, { q })
         assert.deepStrictEqual(ids((yield* at(post.url)).statuses), [post.id])
         assert.deepStrictEqual(ids((yield* at(post.uri, ann)).statuses), [post.id])
         assert.deepStrictEqual(ids((yield* at("https://rookery.example/@ANN")).accounts), [ann.id])

@@ -38,7 +38,10 @@ export const changes = {
   unassign: change(({ moderation }, report, audit) => moderation.assignReport(report, null, audit)),
   classify: change(Effect.fnUntraced(function*({ moderation, settings }, report, audit, request) {
     const input = yield* decodeClassification(request.fields)
-    yield* moderation.classifyReport(report, yield* ReportInput.classificationOf(settings, input, report), audit)
+    const { category, rules } = yield* ReportInput.classificationOf(settings, input, report)
+    // Writing back what was read would undo another moderator's change.
+    if (category === report.category && rules.join() === report.rules.join()) return
+    yield* moderation.classifyReport(report, { category, rules }, audit)
   }))
 }
 

@@ -5,16 +5,27 @@
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
+import { without } from "../../../http/input/Fields.ts"
 import * as Input from "../../../http/input/Input.ts"
 import type { Request } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as HandedBack from "../../groups/HandedBack.ts"
+import * as PollInput from "../../polls/PollInput.ts"
 import * as AllowedMentions from "../mentions/AllowedMentions.ts"
 import * as NewStatus from "../NewStatus.ts"
+import type { StatusInput } from "../StatusInput.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
 const namesFeeds = Input.has("feeds")
 const decodeVisibility = Input.decoder(Schema.Struct({ visibility: Schema.optionalKey(Schema.Unknown) }))
+
+/** Fills in what a poll leaves out. Empty options remove it, and so do pictures. */
+const pollOf = ({ media_ids, poll }: StatusInput, kept: object | null) => {
+  const hasMedia = Input.nonBlank<bigint | "">(media_ids).some((id) => id !== "")
+  return !poll || hasMedia || PollInput.asReplacement(poll) === null
+    ? poll
+    : { ...kept, ...without(poll, [null]) }
+}
 
 /** Returns the draft, or the refusal of `allowed_mentions`. */
 export const draftOf = Effect.fnUntraced(function*(
@@ -22,7 +33,7 @@ export const draftOf = Effect.fnUntraced(function*(
   request: Request,
   me: Account,
   post: ScheduledPost,
-  status: string | null | undefined
+  sent: StatusInput
 ) {
   const { draft: before, group } = post
   const kept = ScheduledStatusJson.allParamsOf(post, deps.settings)
@@ -33,7 +44,8 @@ export const draftOf = Effect.fnUntraced(function*(
     group_id: kept.group_id ?? null,
     feeds: null,
     ...request.fields,
-    status: HandedBack.restoredIn(status ?? kept.text, before, group?.username, deps.settings.publicUrl),
+    ...sent.poll && { poll: pollOf(sent, kept.poll) },
+    status: HandedBack.restoredIn(sent.status ?? kept.text, before, group?.username, deps.settings.publicUrl),
     visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
   }
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)

@@ -17,7 +17,9 @@ import * as Output from "../../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as GroupInput from "../../groups/GroupInput.ts"
-import { addressOf } from "../../RouteSteps.ts"
+import * as MediaInput from "../../media/MediaInput.ts"
+import { addressOf, outdated, retryIfOutdated } from "../../RouteSteps.ts"
+import * as ClipsInPosts from "../../video/ClipsInPosts.ts"
 import type * as NewStatus from "../NewStatus.ts"
 import * as PostSchemas from "../PostSchemas.ts"
 import * as StatusInput from "../StatusInput.ts"
@@ -29,7 +31,6 @@ interface Needs extends NewStatus.Needs {
 }
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-const ignoredInEdits = ["external_id", "media_attributes"]
 
 const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   const id = Snowflake.parse(request.params[0]!)
@@ -40,7 +41,7 @@ type Refusal = ScheduleRefusal | "Begun" | "NoMedia" | "Outdated"
 
 const reasons: Readonly<Record<Refusal, ApiError>> = {
   Begun: withCode(new ApiError({ status: 409, error: "The post is being published" }), "being_published"),
-  Outdated: new ApiError({ status: 409, error: "Other requests are changing the post: try again" }),
+  Outdated: outdated,
   TooSoon: withCode(invalid("Validation failed: Scheduled at must be at least 5 minutes in the future"), "too_early"),
   DayFull: withCode(
     invalid(
@@ -113,28 +114,35 @@ const read = (deps: Needs) =>
       )
   )
 
-/** How often an edit begins again from the draft that another edit has stored meanwhile. */
-const editRetriesMax = 3
+/** Returns the changes to the attachments that the post will have. Their details are not part of its draft. */
+const mediaEditsOf = Effect.fnUntraced(
+  function*(deps: Needs, me: Account, input: MediaInput.AttachedInput, { media = [] }: PostDraft) {
+    const edits = (yield* MediaInput.editsOf(input, media)) ?? []
+    return yield* ClipsInPosts.edited(deps, me.id, edits, MediaInput.thumbnailsOf(input))
+  }
+)
 
 const edit = (deps: Needs) =>
   personal("PUT", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const id = yield* idOf(request)
-      const { scheduled_at, ...content } = yield* StatusInput.decodeStatus(request.fields)
+      const input = yield* StatusInput.decodeStatus(request.fields)
+      const { external_id, media_attributes, scheduled_at, ...content } = input
       const post = yield* deps.scheduledPosts.find(me.id, id)
-      const hasContent = Object.entries(content).some(([name, value]) =>
-        !ignoredInEdits.includes(name) && !(name === "status" && value === null)
-      )
-      if (post === undefined || !(hasContent || scheduled_at)) return yield* answer(deps, post)
+      const hasContent = Object.entries(content).some(([name, value]) => !(name === "status" && value === null))
+      if (post !== undefined) yield* StatusInput.checkExternalId(external_id, post.draft)
+      if (post === undefined || !(hasContent || scheduled_at || media_attributes)) return yield* answer(deps, post)
       if (!hasContent) yield* GroupInput.checkScheduled(post)
-      const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, content.status) : undefined
+      const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, input) : undefined
       if (draft !== undefined && "status" in draft) return draft
       yield* deps.reader.threads.check(me.id, draft ?? post.draft)
       const wanted = scheduled_at ? timeOf(deps, scheduled_at) : undefined
       // Apps send the unchanged time along. For a post that has failed, any time asks for another attempt.
       const time = wanted?.scheduledAt === post.scheduledAt && post.failure === undefined ? undefined : wanted
-      return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, { basis: post.draft, draft, time }))
-    }).pipe(Effect.retry({ times: editRetriesMax, while: (error) => error === reasons.Outdated })))
+      const media = media_attributes ? yield* mediaEditsOf(deps, me, input, post.draft) : []
+      const change = { basis: post.draft, draft, media, time }
+      return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, change))
+    }).pipe(retryIfOutdated))
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Input.maybe(Input.Flag) }))
 
@@ -158,7 +166,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(withRateClass("post", edit(deps)), {
     summary: "Change the time of a scheduled post, its content, or both. Fields that are left out stay",
     input: StatusInput.decodeStatus,
-    ignored: ignoredInEdits,
+    fields: { external_id: "Only the present value is accepted" },
     answer: [PostSchemas.ScheduledStatus, Output.json(PostSchemas.InvalidStatus, "A field is invalid", 422)],
     errors: {
       403: "The thread or the group takes no such post from the caller",
