@@ -53,6 +53,45 @@ export const follows = Effect.fnUntraced(function*({ amy, ann, bob, cat, dan, ev
   yield* everywhere("NOT EXISTS (SELECT FROM accounts WHERE username = 'cat' AND hide_collections)")
 })
 
+/** Dan hides his follows in the south. The lists belong to the west, and are read in all three cells. */
+export const hiddenFollows = Effect.fnUntraced(function*({ amy, ann, bob, cat, dan, eve, everywhere }) {
+  const group = yield* People.soon(
+    "bob founds a public group",
+    bob.send("POST", "/x/groups", { username: "chess", visibility: "public" })
+  )
+  yield* everywhere(`EXISTS (SELECT FROM groups WHERE account = ${group.id})`)
+  for (const person of [amy, dan]) yield* People.soon("a join", person.send("POST", `/x/groups/${group.id}/join`))
+  yield* bob.send("POST", `/v1/accounts/${dan.id}/endorse`)
+  const ofBob = ["followers", "following", "endorsements"].map((list) => `/v1/accounts/${bob.id}/${list}`)
+  const ofGroup = [`/v1/accounts/${group.id}/followers`, `/x/groups/${group.id}/members`]
+  const listed = (reader, path) => Effect.map(pagesOf(reader, `${path}?limit=1`), (pages) => names(pages.flat()))
+  for (const path of [...ofBob, ...ofGroup]) {
+    yield* People.until(`${path} has dan`, listed(eve, path), (people) => people.includes("dan"))
+  }
+  const hide = (value) =>
+    Effect.andThen(
+      dan.send("PATCH", "/v1/accounts/update_credentials", { hide_collections: value }),
+      everywhere(`EXISTS (SELECT FROM accounts WHERE username = 'dan' AND hide_collections = ${value})`)
+    )
+
+  yield* hide(true)
+  for (const [paths, insiders] of [[ofBob, [ann]], [ofGroup, [ann, amy]]]) {
+    for (const path of paths) {
+      assert.include(yield* listed(bob, path), "dan", path)
+      const all = yield* listed(dan, path)
+      assert.include(all, "dan", path)
+      for (const reader of [ann, amy, cat, eve]) {
+        const expected = insiders.includes(reader) ? all : all.filter((name) => name !== "dan")
+        yield* is(listed(reader, path), expected, `${path} for ${reader.name}`)
+      }
+    }
+  }
+  assert.include(yield* amy.get(`/v1/accounts/${bob.id}`), { followers_count: 4, following_count: 3 })
+  yield* hide(false)
+  yield* bob.send("POST", `/v1/accounts/${dan.id}/unendorse`)
+  yield* bob.send("DELETE", `/x/groups/${group.id}`)
+})
+
 /** Ann follows only bob, who follows cat and dan. Cat, dan and eve follow bob. */
 export const graph = Effect.fnUntraced(function*({ amy, ann, bob, cat, dan, eve }) {
   const familiar = Effect.map(ann.get(`/v1/accounts/familiar_followers?id=${dan.id}`), ([one]) => names(one.accounts))
@@ -81,6 +120,22 @@ export const graph = Effect.fnUntraced(function*({ amy, ann, bob, cat, dan, eve 
     yield* is(online, [bob.id])
     yield* dan.send("POST", `/v1/accounts/${ann.id}/unmute`)
   }))
+})
+
+/** The reader's cell signs the link, and the author's cell checks it. */
+export const pictureLinks = Effect.fnUntraced(function*({ ann, bob }) {
+  const { id } = yield* bob.post("Look", {
+    visibility: "private",
+    media_ids: [(yield* People.upload(bob, "a dot")).id]
+  })
+  const { media_attachments: [{ url }] } = yield* People.soon("ann reads the post", ann.get(`/v1/statuses/${id}`))
+  assert.include(url, `.${id}&`, "the link names its post")
+  const { pathname, search } = new URL(url)
+  const status = Effect.promise(async () => (await fetch(bob.frontsUrl + pathname + search, { method: "HEAD" })).status)
+  yield* People.until("the link works", status, (found) => found === 200)
+  yield* bob.send("PUT", `/v1/statuses/${id}`, { status: "No picture", media_ids: [] })
+  yield* People.until("the link ends", status, (found) => found === 404)
+  yield* bob.remove(id)
 })
 
 export const reactions = Effect.fnUntraced(function*({ ann, bob, dan }) {
@@ -152,6 +207,7 @@ export const staff = Effect.fnUntraced(function*({ amy, ann, bob, dan, everywher
 
   const group = yield* bob.send("POST", "/x/groups", { username: "garden", visibility: "public" })
   yield* People.soon("amy joins", amy.follow(group.id))
+  yield* People.until("her join arrives", namesAt(bob, `/x/groups/${group.id}/members`), (all) => all.includes("amy"))
   yield* bob.send("PUT", `/x/groups/${group.id}/members/${amy.id}`, { role: "moderator" })
   const change = amy.send("PATCH", `/x/groups/${group.id}`, { rules: "Be kind", display_name: "Garden" })
   yield* People.soon("amy moderates", change)

@@ -4,10 +4,21 @@ import { Cause, Effect, Exit, References } from "effect"
 import { cellDown, earlierRelease } from "./Missing.ts"
 import { problems } from "./Problems.ts"
 import * as Site from "./Site.ts"
-import { follows, graph, reactions, staff, webhooks } from "./Whole.ts"
+import { follows, graph, hiddenFollows, pictureLinks, reactions, staff, webhooks } from "./Whole.ts"
 
 /** Each builds on what the ones before it leave. */
-const parts = { follows, graph, reactions, staff, webhooks, problems, earlierRelease, cellDown }
+const parts = {
+  follows,
+  hiddenFollows,
+  graph,
+  pictureLinks,
+  reactions,
+  staff,
+  webhooks,
+  problems,
+  earlierRelease,
+  cellDown
+}
 
 it.live(
   "three cells answer in whole, show people their own writes, and say when one is missing",

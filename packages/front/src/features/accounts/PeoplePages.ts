@@ -29,7 +29,10 @@ export type Readers = Pick<List<never>, "outsider" | "viewer">
 
 type Entity = Effect.Success<ReturnType<typeof accountList>>[number]
 
-/** People find themselves, and the staff finds everybody. */
+/**
+ * People find themselves, and the staff finds everybody. A person whose profile has not arrived from another datacenter is
+ * left out, since it may arrive before the page is rendered.
+ */
 const withoutHiddenFollows = (
   deps: Pick<Deps, "accounts">,
   ids: ReadonlyArray<AccountId>,
@@ -37,8 +40,8 @@ const withoutHiddenFollows = (
 ) =>
   Effect.map(deps.accounts.byIds(reader === undefined || ids.includes(reader) ? ids : [reader, ...ids]), (rows) => {
     if (rows.some((row) => row.id === reader && Roles.of(row) !== "none")) return ids
-    const hiding = new Set(rows.filter((row) => row.hideCollections).map(({ id }) => id))
-    return ids.filter((id) => id === reader || !hiding.has(id))
+    const shown = new Set(rows.filter((row) => row.id === reader || !row.hideCollections).map(({ id }) => id))
+    return ids.filter((id) => shown.has(id))
   })
 
 /** Returns the accounts and the `Link` header. If the refills run out, the link leads on from the last row read. */
