@@ -1,6 +1,7 @@
 /** A move gives a person a new id. What restricted the old id must restrict the new one. */
 import { assert, layer } from "@effect/vitest"
 import * as Accounts from "@rookery/cluster/admin/Accounts"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Context, Effect, Layer } from "effect"
 import { inject } from "vitest"
 import * as Deployment from "./inProcess/Deployment.ts"
@@ -128,13 +129,17 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
       yield* Effect.flip(move(east, "dora", west, undefined, links))
       const [{ successor }] = yield* query(west, `SELECT successor FROM account_moves WHERE former = ${id}`)
       yield* query(west, `INSERT INTO sanctions (account, kind) VALUES (${successor}, 'suspend')`)
-      yield* query(west, `UPDATE sanctions SET lifted_at = now() WHERE account = ${successor}`)
+      const unsuspend = west.run(
+        ModerationStore.use((store) => store.setSuspended(successor, false, { by: null, reason: "" }))
+      )
+      yield* Effect.replicateEffect(unsuspend, 2)
+      yield* hasRows(east, `accounts WHERE id = ${successor}`, 1)
       yield* hasRows(west, `accounts WHERE id = ${successor} AND disabled_at IS NOT NULL`, 1)
       // The time keeps the erasure from beginning.
       yield* query(east, `INSERT INTO account_removals (account, tried_at) VALUES (${id}, now() + interval '1 day')`)
       assert.match(
         (yield* Effect.flip(move(east, "dora", west))).message,
-        /dora is being deleted.*accounts delete dora/
+        /dora is being deleted.*also delete dora in west/
       )
     })
   )

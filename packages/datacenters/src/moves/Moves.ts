@@ -160,10 +160,11 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
     return yield* refuse(`${username} is moving to ${nameOf(context, owner)}: finish that move first`)
   }
   if ((yield* sql`SELECT FROM account_removals WHERE account = ${account.id}`).length > 0) {
-    const remedy = `. The move has left an account in ${
-      nameOf(context, owner)
-    }: run "rookery accounts delete ${username}" there`
-    return yield* refuse(`${username} is being deleted${begun === undefined ? "" : remedy}`)
+    const closed = yield* sql`SELECT FROM accounts WHERE id = ${begun?.successor ?? 0n} AND disabled_at IS NOT NULL`
+    const remedy = closed.length === 0
+      ? ""
+      : `. If the person is to be deleted, also delete ${username} in ${nameOf(context, owner)}`
+    return yield* refuse(`${account.username} is being deleted${remedy}`)
   }
   // A move that has begun must end, since it carries the suspension over.
   if (begun === undefined && account.disabledAt !== null) return yield* refuse(`${account.username} is suspended`)

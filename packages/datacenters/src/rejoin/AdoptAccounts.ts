@@ -98,8 +98,8 @@ export const endPastSuspensions = Effect.fnUntraced(function*(sql: SqlClient.Sql
 
 /**
  * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its
- * account is open. A move away must run again, since local followers are back with the former account. Returns the
- * usernames of the moves away.
+ * account is open, or closed by a suspension. A move away must run again, since local followers are back with the
+ * former account. Returns the usernames of the moves away.
  */
 export const moves = (
   sql: SqlClient.SqlClient,
@@ -107,7 +107,8 @@ export const moves = (
 ) => sql<{ username: string }>`
     WITH stored AS (
       INSERT INTO account_moves AS m (former, successor, username, finished)
-      SELECT i.*, a.id = i.successor AND a.disabled_at IS NULL
+      SELECT i.*, a.id = i.successor AND (a.disabled_at IS NULL
+        OR EXISTS (SELECT FROM restrictions WHERE account = a.id AND suspended_at IS NOT NULL))
       FROM unnest(${int8s(known.map(({ former }) => former))}, ${int8s(known.map(({ successor }) => successor))}, ${
         texts(known.map(({ username }) => username))
       })

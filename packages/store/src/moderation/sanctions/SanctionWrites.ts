@@ -60,6 +60,7 @@ const enable = (sql: SqlClient.SqlClient, account: AccountId) => sql`
     WITH changed AS (
       UPDATE accounts SET disabled_at = NULL WHERE id = ${account} AND NOT remote AND disabled_at IS NOT NULL
         AND NOT EXISTS (SELECT FROM account_removals WHERE account = ${account})
+        AND NOT EXISTS (SELECT FROM account_moves WHERE successor = ${account} AND NOT finished)
       RETURNING id, disabled_at
     ), author AS (
       UPDATE authors SET disabled = changed.disabled_at IS NOT NULL FROM changed WHERE account = changed.id
