@@ -69,15 +69,7 @@ export const entriesOf = (
 ) => {
   const header: BackupFile.Entry = {
     kind: "header",
-    header: {
-      createdAt: new Date().toISOString(),
-      hasPictures,
-      layout: source.layout,
-      ...source.keys.length > 0 && { keys: source.keys },
-      ...cell && { cell },
-      ...source.isCopy && { isCopy: true },
-      ...pool && { pool: pool.name }
-    },
+    header: { ...BackupFile.headerOf(source, hasPictures), ...cell && { cell }, ...pool && { pool: pool.name } },
     hasPieces: hasPictures && source.hasClips
   }
   const rows = Stream.map(source.rows, ({ count, json, table }): BackupFile.Entry => {

@@ -17,6 +17,7 @@ import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/Paths"
 import * as Media from "@rookery/domain/media/Media"
 import { reasonOf } from "@rookery/observe/ReasonOf"
+import type { Dump } from "@rookery/store/backup/Dump"
 import { Layout, type Rows } from "@rookery/store/backup/Layout"
 import { Effect, Fiber, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
@@ -53,6 +54,14 @@ const Header = Schema.Struct({
   pool: Schema.optionalKey(Schema.String.check(Schema.makeFilter(PoolNames.isPool)))
 })
 export type Header = typeof Header.Type
+
+export const headerOf = ({ isCopy, keys, layout }: Dump, hasPictures: boolean): Header => ({
+  createdAt: new Date().toISOString(),
+  hasPictures,
+  layout,
+  ...keys.length > 0 && { keys },
+  ...isCopy && { isCopy }
+})
 
 export type Entry =
   | { readonly kind: "header"; readonly header: Header; readonly hasPieces?: boolean }

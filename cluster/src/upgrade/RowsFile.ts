@@ -44,10 +44,10 @@ export const write = Effect.fnUntraced(function*(path: string) {
     await mkdir(dirname(path), { recursive: true, mode: 0o700 })
     await writeFile(draft, "", { mode: 0o600 })
   })
-  const { keys, layout, rows } = yield* Dump.open
-  const header = { createdAt: new Date().toISOString(), hasPictures: false, layout, ...keys.length > 0 && { keys } }
+  const dump = yield* Dump.open
+  const header = BackupFile.headerOf(dump, false)
   yield* Stream.succeed<BackupFile.Entry>({ kind: "header", header }).pipe(
-    Stream.concat(Stream.map(rows, ({ json, table }): BackupFile.Entry => ({ kind: "rows", table, json }))),
+    Stream.concat(Stream.map(dump.rows, ({ json, table }): BackupFile.Entry => ({ kind: "rows", table, json }))),
     BackupFile.encode,
     Stream.tap((chunk) => requireRoom(dirname(path), chunk.length, room)),
     Stream.runForEach((chunk) => Effect.tryPromise(() => appendFile(draft, chunk)))
