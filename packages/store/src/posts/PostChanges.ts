@@ -112,7 +112,7 @@ const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>)
       ), carried AS MATERIALIZED (
         SELECT jsonb_agg(shown ORDER BY place) AS media FROM held_media
       ), attaching AS (
-        UPDATE media m SET post_id = r.id, expires_at = NULL, shown = h.shown, state = ${states.stored}
+        UPDATE media m SET post_id = r.id, expires_at = NULL, group_id = NULL, shown = h.shown, state = ${states.stored}
         FROM replaced r, held_media h WHERE m.id = h.id
       )`
 

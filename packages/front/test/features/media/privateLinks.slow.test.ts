@@ -141,6 +141,11 @@ it.live("a private group's picture loads from a card, and while its deleted post
       const message = yield* client.post(ann, "For me", { visibility: "direct", media_ids: [id] })
       yield* needSignatures(client, linksIn(yield* remove(message)))
       yield* remove(yield* postInGroup)
+      const edited = yield* client.post(ann, "For me", { visibility: "direct" })
+      const json = { status: "For me", media_ids: [id] }
+      yield* client.ok("PUT", `/api/v1/statuses/${edited.id}`, { token: ann.token, json })
+      yield* needSignatures(client, linksIn(yield* remove(edited)))
+      yield* remove(yield* postInGroup)
       const scheduled_at = new Date(Date.now() + 3_600_000).toISOString()
       yield* needSignatures(client, linksIn(yield* client.post(ann, "Later", { media_ids: [id], scheduled_at })))
     }),
