@@ -48,8 +48,12 @@ describe("a write", () => {
       const pollAfter = (json: object) => Effect.map(me.ok("PUT", asked, json), ({ params }) => params.poll)
       assert.deepInclude(yield* pollAfter({ poll: { multiple: true } }), { ...poll, multiple: true })
       assert.deepInclude(yield* pollAfter({ poll: { expires_in: 600 } }), { ...poll, expires_in: 600, multiple: true })
-      assert.isNull(yield* pollAfter({ poll: { options: [] } }))
-      yield* pollAfter({ poll })
+      assert.deepInclude(yield* pollAfter({ poll: { hide_totals: true, expires_in: "" } }), { expires_in: 600 })
+      assert.deepInclude(yield* pollAfter({ poll }), { multiple: false, hide_totals: false })
+      for (const empty of [{ options: [] }, {}, { expires_in: "" }]) {
+        assert.isNull(yield* pollAfter({ poll: empty }))
+        yield* pollAfter({ poll })
+      }
       assert.isNull(yield* pollAfter({ poll: { multiple: false }, media_ids: [(yield* added(client, ann)).id] }))
     })
   )

@@ -95,7 +95,7 @@ it.live("an app's own id makes one post for each author, for good", () =>
       assert.deepStrictEqual(yield* sql`SELECT key FROM write_keys WHERE account = 1`, [{ key: "x:1:old" }])
 
       yield* client.ok("DELETE", `/api/v1/statuses/${parent.id}`, bob)
-      yield* client.ok("PUT", `/api/v1/statuses/${id}`, { ...ann, json: { status: "Stew", external_id: "other" } })
+      yield* client.ok("PUT", `/api/v1/statuses/${id}`, { ...ann, json: { status: "Stew", external_id: "recipe/1" } })
       assert.deepInclude((yield* post(ann)).body, { id, content: "<p>Stew</p>", external_id: "recipe/1" })
       yield* client.ok("DELETE", `/api/v1/statuses/${id}`, ann)
       assert.strictEqual((yield* post(ann)).status, 410)

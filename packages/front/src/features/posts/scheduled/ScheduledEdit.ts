@@ -19,12 +19,13 @@ import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 const namesFeeds = Input.has("feeds")
 const decodeVisibility = Input.decoder(Schema.Struct({ visibility: Schema.optionalKey(Schema.Unknown) }))
 
-/** Fills in what a poll leaves out. Empty options remove it, and so do pictures. */
+/** Single fields change the poll, and a whole poll replaces it. An empty poll removes it, and so do pictures. */
 const pollOf = ({ media_ids, poll }: StatusInput, kept: object | null) => {
   const hasMedia = Input.nonBlank<bigint | "">(media_ids).some((id) => id !== "")
-  return !poll || hasMedia || PollInput.asReplacement(poll) === null
-    ? poll
-    : { ...kept, ...without(poll, [null]) }
+  if (!poll || hasMedia || PollInput.asReplacement(poll) === null) return poll
+  const given = without(poll, [null, ""])
+  if (Object.keys(given).length === 0) return null
+  return "options" in given && "expires_in" in given ? given : { ...kept, ...given }
 }
 
 /** Returns the draft, or the refusal of `allowed_mentions`. */
