@@ -1,8 +1,9 @@
 /** A move gives a person a new id. What restricted the old id must restrict the new one. */
 import { assert, layer } from "@effect/vitest"
 import * as Accounts from "@rookery/cluster/admin/Accounts"
-import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import * as SanctionWrites from "@rookery/store/moderation/sanctions/SanctionWrites"
 import { Context, Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import * as Deployment from "./inProcess/Deployment.ts"
 import * as Fronts from "./inProcess/Fronts.ts"
@@ -129,8 +130,9 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
       yield* Effect.flip(move(east, "dora", west, undefined, links))
       const [{ successor }] = yield* query(west, `SELECT successor FROM account_moves WHERE former = ${id}`)
       yield* query(west, `INSERT INTO sanctions (account, kind) VALUES (${successor}, 'suspend')`)
+      const audit = { by: null, reason: "" }
       const unsuspend = west.run(
-        ModerationStore.use((store) => store.setSuspended(successor, false, { by: null, reason: "" }))
+        SqlClient.SqlClient.use((sql) => SanctionWrites.lift(sql, successor, "suspend", audit))
       )
       yield* Effect.replicateEffect(unsuspend, 2)
       yield* hasRows(east, `accounts WHERE id = ${successor}`, 1)
