@@ -47,6 +47,7 @@ it.live(
       const before = files()
 
       yield* rookery(["restore", BACKUP_TO, "--as-copy"], 1, /needs a media store of its own/, sharing)
+      yield* rookery(["restore", BACKUP_TO, "--as-copy"], 1, /choose another DATA_DIR/, live)
       yield* rookery(["restore", BACKUP_TO, "--as-copy"], 0, /restored/, copy)
       yield* rookery(["restore", BACKUP_TO, "--as-copy", "--replace", "--exact"], 0, /restored/, copy)
       yield* rookery(["restore", BACKUP_TO, "--replace", "--exact"], 0, /this server is a copy/, copy)

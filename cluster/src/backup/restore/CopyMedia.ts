@@ -6,7 +6,7 @@ import { Effect, Option, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import type { MediaPlace } from "../../dependencies/MediaStorage.ts"
 import * as SavedRows from "../../upgrade/SavedRows.ts"
-import type { Checked } from "../Restore.ts"
+import type { Header } from "../BackupFile.ts"
 
 const nameOf = (place: MediaPlace): string =>
   place.kind === "folder" ? place.folder : `s3://${place.settings.bucket} at ${new URL(place.settings.endpoint).host}`
@@ -17,7 +17,7 @@ const claim = Effect.fnUntraced(function*(place: MediaPlace) {
   if ((yield* Copy.mediaPlace) === name || Option.isNone(yield* Stream.runHead((yield* MediaStore).list))) return name
   return yield* new AdminError({
     message: `a copy needs a media store of its own, and ${name} has files, which may be the original's: ` +
-      "choose an empty MEDIA_FOLDER or S3_BUCKET"
+      "choose another DATA_DIR, or an empty MEDIA_FOLDER or S3_BUCKET"
   })
 })
 
@@ -29,7 +29,7 @@ export const refusalOfCopy = (path: string): AdminError =>
 
 /** Before a restore: returns the name of the media store if the restore gives a copy. A copy stays one. */
 export const claimIfCopy = Effect.fnUntraced(
-  function*({ header, path }: Checked, asCopy: boolean, place: MediaPlace) {
+  function*({ header, path }: { readonly header: Header; readonly path: string }, asCopy: boolean, place: MediaPlace) {
     if (asCopy) return yield* claim(place)
     // Undoing a restore makes the server what it was, whether a copy or not.
     if (SavedRows.isBeforeRestore(yield* load, path)) return undefined

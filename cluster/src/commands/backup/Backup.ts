@@ -140,10 +140,10 @@ const restoreChecked = Effect.fnUntraced(
     yield* Effect.gen(function*() {
       yield* BackupOwner.requireDatabase(checked.owner)
       if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
+      const asCopyIn = yield* CopyMedia.claimIfCopy(checked, flags.asCopy, yield* findMedia(yield* load))
       const { header: { createdAt }, path } = checked
       const command = `${(yield* ServerText.command).rookery} restore`
       yield* Choice.requireMade({ command, address: path, flags }, { path, createdAt })
-      const asCopyIn = yield* CopyMedia.claimIfCopy(checked, flags.asCopy, yield* findMedia(yield* load))
       const saved = yield* Replaced.save(checked)
       const { leftOut } = yield* Replaced.withUndoFile(
         saved?.file,
