@@ -67,7 +67,10 @@ it(
         "the account dan: another account has taken its email address",
         "1 post of bob: it was edited after the backup",
         "1 post of ann: the author is banned from the group",
-        "1 repost of fay: a block stands between the two authors"
+        "1 repost of fay: a block stands between the two authors",
+        "also if it was suspended since",
+        "run this again with --posts-of NAME",
+        "brought back 1 account and 2 posts"
       ]
     ) assert.include(output, line)
     assert.notInclude(output, "eve")

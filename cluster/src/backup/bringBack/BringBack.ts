@@ -20,7 +20,6 @@ import { join } from "node:path"
 import { isatty } from "node:tty"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
-import { counted } from "../../admin/Figures.ts"
 import { withSteps } from "../../admin/ProgressBar.ts"
 import * as CellFolder from "../../local/CellFolder.ts"
 import { FILES_AT_ONCE } from "../media/MediaEntries.ts"
@@ -114,8 +113,9 @@ export const run = Effect.fnUntraced(function*(checked: Restore.Checked, { asks,
 
   if (names.after !== undefined) yield* Console.log(`looking at deletions after ${names.after.toISOString()}`)
   for (const line of Listing.linesOf(plan, lost, yield* usernamesOf(databases, plan))) yield* Console.log(line)
-  const [accounts, posts] = [Plan.returning(plan.accounts).length, Plan.returning(plan.posts).length]
-  if (accounts + posts === 0) return yield* new AdminError({ message: "there is nothing to bring back" })
+  if (selection.takesLogged) yield* Console.log(Listing.aboutLogged)
+  const summary = Listing.summaryOf(plan)
+  if (summary === "") return yield* new AdminError({ message: "there is nothing to bring back" })
   if (asks) yield* confirm
 
   const keys = (yield* Preparation.media(databases.backup)).flatMap(({ objects }) => objects)
@@ -127,7 +127,5 @@ export const run = Effect.fnUntraced(function*(checked: Restore.Checked, { asks,
       discard: true
     })
   ))
-  yield* Console.log(
-    `brought back ${counted(accounts, "account")} and ${counted(posts, "post")}. You can start Rookery now`
-  )
+  yield* Console.log(`brought back ${summary}. You can start Rookery now`)
 }, Effect.scoped)

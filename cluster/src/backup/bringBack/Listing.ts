@@ -12,6 +12,23 @@ const linesOfPosts = (posts: ReadonlyArray<Post>, describe: (post: Post) => stri
 const section = (title: string, lines: ReadonlyArray<string>): Array<string> =>
   lines.length === 0 ? [] : [`${title}:`, ...lines.map((line) => `  ${line}`)]
 
+const aboutAccounts =
+  "An account returns as it was in the backup, also if it was suspended since. It gets no scheduled " +
+  "posts and no roles. It is a member of a private group only if that group returns in the same run."
+
+export const aboutLogged = "Posts that were deleted through their author's account are not included. If an intruder " +
+  'did that, run this again with --posts-of NAME, and change the password with "rookery accounts password NAME".'
+
+/** Such as "1 account, 2 groups and 30 posts". */
+export const summaryOf = ({ accounts, posts }: Plan): string => {
+  const nouns = [
+    ...returning(accounts).map(({ isGroup }) => isGroup ? "group" : "account"),
+    ...returning(posts).map(({ isRepost }) => isRepost ? "repost" : "post")
+  ]
+  const counts = Array.from(Map.groupBy(nouns, (noun) => noun), ([noun, all]) => counted(all.length, noun))
+  return new Intl.ListFormat("en-GB").format(counts)
+}
+
 export const linesOf = (
   { accounts, posts }: Plan,
   lost: ReadonlyArray<Medium>,
@@ -37,6 +54,7 @@ export const linesOf = (
     ...section(
       "the backup lacks these media, so they do not return",
       lost.map(({ objects, shownBy }) => `${objects[0]}, of ${shownBy}`)
-    )
+    ),
+    ...returning(accounts).some(({ isGroup }) => !isGroup) ? [aboutAccounts] : []
   ]
 }
