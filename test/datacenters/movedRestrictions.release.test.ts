@@ -1,6 +1,7 @@
 /** A move gives a person a new id. What restricted the old id must restrict the new one. */
 import { assert, layer } from "@effect/vitest"
 import * as Accounts from "@rookery/cluster/admin/Accounts"
+import * as AdoptAccounts from "@rookery/datacenters/rejoin/AdoptAccounts"
 import * as SanctionWrites from "@rookery/store/moderation/sanctions/SanctionWrites"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
@@ -118,6 +119,16 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
       const successor = yield* named(west, "sam")
       yield* hasRows(west, `group_removals WHERE account = ${successor.id}`, 1)
       yield* hasRows(west, `restrictions WHERE account = ${successor.id} AND suspended_at IS NOT NULL`, 1)
+
+      // After a restore, only the other datacenter knows whether a closed account was filled.
+      for (const finished of [false, true]) {
+        yield* query(west, `DELETE FROM account_moves WHERE former = ${id}`)
+        const known = [{ former: BigInt(id), successor: successor.id, username: "sam", finished }]
+        yield* west.run(SqlClient.SqlClient.use((sql) => AdoptAccounts.moves(sql, known)))
+        assert.deepStrictEqual(yield* query(west, `SELECT finished FROM account_moves WHERE former = ${id}`), [{
+          finished
+        }])
+      }
     })
   )
 

@@ -85,8 +85,8 @@ export const usernames = (
 
 const moves = (sql: SqlClient.SqlClient, asker: number, after: AccountId | null) =>
   Effect.map(
-    sql<{ former: AccountId; successor: AccountId; username: string }>`
-      SELECT former, successor, username FROM account_moves
+    sql<{ former: AccountId; successor: AccountId; username: string; finished: boolean }>`
+      SELECT former, successor, username, finished FROM account_moves
       WHERE former > ${
         after ?? 0n
       } AND ${asker}::smallint IN (home_of(former), home_of(successor)) ORDER BY former LIMIT ${rowsMax}`,

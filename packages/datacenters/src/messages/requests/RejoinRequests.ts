@@ -37,12 +37,19 @@ export const usernames = kind(
   { rows: Schema.Array(Schema.Struct({ key: Schema.String, account: Account })), next: Schema.NullOr(Schema.String) }
 )
 
-/** Fetches the moves of accounts between the two datacenters. */
+/** Fetches the moves of accounts between the two datacenters. 0.11 does not send `finished`. */
 export const moves = kind(
   "copy-moves",
   { after: Schema.NullOr(Account) },
   {
-    rows: Schema.Array(Schema.Struct({ former: Account, successor: Account, username: Schema.String })),
+    rows: Schema.Array(
+      Schema.Struct({
+        former: Account,
+        successor: Account,
+        username: Schema.String,
+        finished: Schema.optionalKey(Schema.Boolean)
+      })
+    ),
     next: Schema.NullOr(Account)
   }
 )
