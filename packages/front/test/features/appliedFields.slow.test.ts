@@ -73,6 +73,10 @@ describe("a write", () => {
         yield* me.ok("PUT", at, { status: "Ho", ...own, media_ids: [], media_attributes })
         yield* me.ok("PUT", at, { status: "Ha", external_id: "", language: "" })
       }
+      const later = yield* me.ok("POST", "v1/statuses", { status: "@club Hi", scheduled_at: tomorrow() })
+      const [path, message] = [`v1/scheduled_statuses/${later.id}`, { status: "For me", visibility: "direct" }]
+      assert.match(yield* me.refusal("PUT", path, message), /^422 .*empty group_id/)
+      assert.include((yield* me.ok("PUT", path, { ...message, group_id: "" })).params, { visibility: "direct" })
       const asked = yield* client.post(ann, "Tea?", { poll })
       const short = { ...poll, expires_in: 0 }
       const edit = (json: object) => me.refusal("PUT", `v1/statuses/${asked.id}`, json)

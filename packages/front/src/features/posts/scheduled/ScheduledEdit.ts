@@ -5,6 +5,7 @@
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
+import { invalid } from "../../../http/Errors.ts"
 import { without } from "../../../http/input/Fields.ts"
 import * as Input from "../../../http/input/Input.ts"
 import type { Request } from "../../../http/Route.ts"
@@ -17,6 +18,8 @@ import type { StatusInput } from "../StatusInput.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
 const namesFeeds = Input.has("feeds")
+const namesGroup = Input.has("group_id")
+const directInGroup = invalid("A group's post cannot be a direct message. To leave the group, send an empty group_id")
 const decodeVisibility = Input.decoder(Schema.Struct({ visibility: Schema.optionalKey(Schema.Unknown) }))
 
 /** Single fields change the poll, and a whole poll replaces it. An empty poll removes it, and so do pictures. */
@@ -49,6 +52,7 @@ export const draftOf = Effect.fnUntraced(function*(
     status: HandedBack.restoredIn(sent.status ?? kept.text, before, group?.username, deps.settings.publicUrl),
     visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
   }
+  if (group && fields.visibility === "direct" && !namesGroup(request.fields)) return yield* Effect.fail(directInGroup)
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
   // An external id and feeds belong to the app that scheduled the post, whichever app edits it.
   const asked = { ...read, app: before.app ?? read.app, externalId }
