@@ -2,6 +2,7 @@
  * Makes the new draft of a scheduled post, with the checks of a new post. A field that the request leaves out keeps its
  * value, so that an edit never widens the audience unasked.
  */
+import * as Audience from "@rookery/domain/posts/Audience"
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
@@ -52,7 +53,8 @@ export const draftOf = Effect.fnUntraced(function*(
     status: HandedBack.restoredIn(sent.status ?? kept.text, before, group?.username, deps.settings.publicUrl),
     visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
   }
-  if (group && fields.visibility === "direct" && !namesGroup(request.fields)) return yield* Effect.fail(directInGroup)
+  const isMessage = typeof fields.visibility === "string" && Audience.meansMessage(fields.visibility)
+  if (group && isMessage && !namesGroup(request.fields)) return yield* Effect.fail(directInGroup)
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
   // An external id and feeds belong to the app that scheduled the post, whichever app edits it.
   const asked = { ...read, app: before.app ?? read.app, externalId }
