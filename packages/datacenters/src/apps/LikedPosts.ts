@@ -37,7 +37,7 @@ export const makeKeep = Effect.fnUntraced(function*(topology: Linked) {
         const { changes } = yield* StateRequests.ask(topology, owner, { ids: some })
         const positions = changes[0]?.senderPositions
         if (positions !== undefined) yield* catchUp(owner, positions)
-        yield* apply(sql, settings, owner, changes, true, some)
+        yield* apply(sql, settings, owner, changes, { confirmed: true, wanted: some })
       }
     }
   })

@@ -6,7 +6,7 @@ import type { GossipStore } from "./GossipStore.ts"
 /** Times are milliseconds. */
 export interface GossipSettings {
   /**
-   * `batchMillis` is the pause after each read of new changes, so that they form batches. `idleMillis` is how long an
+   * `batchMillis` is the pause after a read that has found no changes to send. `idleMillis` is how long an
    * idle loop waits for a wake-up (WakeUps.ts). From a second on, it then reads only if the check for work finds rows.
    */
   readonly batchMillis: number

@@ -7,7 +7,7 @@ import { usernameKey, usualSettings } from "@rookery/store/accounts/AccountStore
 import { hasRow } from "@rookery/store/db/Lookups"
 import { bools, int2s, int4s, int8s, storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { kinds, type ReplicatedAccount, type ReplicatedAccountCounts } from "../messages/ReplicatedChange.ts"
 import { fieldsOf, type Settings } from "./Settings.ts"
 
@@ -16,32 +16,41 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 /** A key that no username can have, unique for each account. */
 const placeholderKey = (id: bigint): string => `#${id}`
 
-/**
- * Creates placeholders for unknown remote accounts and returns their ids. Unknown ids of this datacenter belong to
- * deleted accounts.
- */
-export const ensure = (
+/** An expression for the remote accounts among `ids` that have no row. Unknown ids of this datacenter belong to deleted accounts. */
+export const unknownAmong = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>): Statement.Fragment => sql`ARRAY(
+  SELECT i.id FROM unnest(${int8s(ids)}) AS i (id)
+  WHERE is_remote(i.id) AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = i.id))`
+
+/** Creates placeholders for remote accounts. Returns the ids of those that had no row. */
+export const addPlaceholders = (
   sql: SqlClient.SqlClient,
   { shardOf }: Pick<Settings, "shardOf">,
   ids: ReadonlyArray<bigint>
 ): Sql<ReadonlyArray<AccountId>> =>
   Effect.gen(function*() {
     if (ids.length === 0) return []
-    const missing = yield* sql<{ id: bigint }>`
-      SELECT i.id FROM unnest(${int8s(ids)}) AS i (id)
-      WHERE is_remote(i.id) AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = i.id)`
-    if (missing.length === 0) return []
-    const shards = missing.map(({ id }) => shardOf(String(id)))
+    const shards = ids.map((id) => shardOf(String(id)))
     const made = yield* sql<{ id: AccountId }>`
       WITH made AS (
         INSERT INTO accounts (id, shard, username, username_key, remote, disabled_at, gossip_version)
         SELECT id, shard, '', '#' || id, true, now(), 0
-        FROM unnest(${int8s(missing.map(({ id }) => id))}, ${int2s(shards)}) AS i (id, shard) ORDER BY id
+        FROM unnest(${int8s(ids)}, ${int2s(shards)}) AS i (id, shard) ORDER BY id
         ON CONFLICT DO NOTHING RETURNING id, no
       )
       INSERT INTO authors (account, no, disabled) SELECT id, no, true FROM made RETURNING account AS id`
     return made.map((row) => row.id)
   })
+
+/** Creates placeholders for those of the accounts that are remote and unknown. */
+export const ensure = (
+  sql: SqlClient.SqlClient,
+  settings: Pick<Settings, "shardOf">,
+  ids: ReadonlyArray<bigint>
+): Sql<unknown> =>
+  Effect.flatMap(
+    sql<{ unknown: ReadonlyArray<bigint> }>`SELECT ${unknownAmong(sql, ids)} AS unknown`,
+    ([row]) => addPlaceholders(sql, settings, row!.unknown)
+  )
 
 /**
  * Returns the username keys for the changes. If another account here has the name, the key is a placeholder, and the

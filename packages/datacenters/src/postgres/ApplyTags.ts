@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
 import { audienceOf, type ReplicatedPost, type ReplicatedTombstone, sourceOf } from "../messages/ReplicatedChange.ts"
+import type { Sources } from "./Sources.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -38,32 +39,18 @@ export const updateTags = (
       ORDER BY id, tag ON CONFLICT DO NOTHING`
   })
 
-/** Returns the local numbers of the authors or groups of posts with hashtags. Runs no statement if there are none. */
-export const taggedAuthors = (
-  sql: SqlClient.SqlClient,
-  changes: ReadonlyArray<ReplicatedPost>
-): Sql<ReadonlyMap<AccountId, number>> => {
-  const authors = new Set(changes.filter(({ tags }) => tags.length > 0).map(sourceOf))
-  return authors.size === 0 ? Effect.succeed(new Map()) : Effect.map(
-    sql<{ account: AccountId; no: number }>`SELECT account, no FROM authors WHERE account = ANY(${
-      int8s([...authors])
-    })`,
-    (rows) => new Map(rows.map((row) => [row.account, row.no]))
-  )
-}
-
 /** Returns the event for open streams. Empty if the post is in no public timeline and mentions nobody here directly. */
 export const eventsOf =
   (
     kind: RemotePostEvent["kind"],
     isOwn: (id: bigint) => boolean,
-    authors: ReadonlyMap<AccountId, number>
+    sources: Sources
   ) =>
   (change: ReplicatedPost): ReadonlyArray<RemotePostEvent> => {
     const visibility = visibilities[change.visibility]!
     const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(Feeds.storedKey))
     const recipients = Audience.isMessage(audienceOf(change)) ? change.mentions.filter(isOwn) : []
-    const authorNo = change.tags.length === 0 ? undefined : authors.get(sourceOf(change))
+    const authorNo = change.tags.length === 0 ? undefined : sources.get(sourceOf(change))?.no
     return timelines.length + recipients.length === 0
       ? []
       : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]

@@ -112,7 +112,9 @@ export const make = (settings: Omit<Settings, "tombstoneMillis">) =>
           // Nobody here can follow an account of a cell that this one does not know yet.
           if (owner === undefined) continue
           const [changes, locks] = [own.flatMap(changeOf), own.filter(({ kind }) => kind === kinds.Account)]
-          if (changes.length > 0) yield* apply(sql, { ...settings, tombstoneMillis: 0 }, owner, changes, false)
+          if (changes.length > 0) {
+            yield* apply(sql, { ...settings, tombstoneMillis: 0 }, owner, changes, { confirmed: false, wanted: [] })
+          }
           relationsChanged.push(...own.flatMap(({ account, target }) => target === null ? [] : [account, target]))
           if (locks.length > 0) { for (const id of yield* lockCopies(sql, owner, locks)) relationsChanged.push(id) }
           accountsChanged.push(...locks.map(({ account }) => account))

@@ -3,14 +3,15 @@
  * the announcement. A follow that commits later queues a backfill, whose request then finds the post at its owner.
  */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Audience from "@rookery/domain/posts/Audience"
-import { int8s, storable, texts } from "@rookery/store/db/Statement"
+import { storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { type Datacenters, isOwn } from "../Datacenters.ts"
 import { audienceOf, type ReplicatedPost, sourceOf } from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
+import type { Sources } from "../postgres/Sources.ts"
 import * as ExpiredPosts from "./ExpiredPosts.ts"
 import * as Retention from "./Retention.ts"
 
@@ -44,40 +45,18 @@ export interface Arrival {
   readonly wanted: ReadonlyArray<PostId>
 }
 
-/** `backfilledTo` is the id below which a waiting backfill covers the posts, or 0. */
-interface Followed<Key> {
-  readonly key: Key
-  readonly backfilledTo: bigint
-}
-
-const byKey = <Key>(rows: ReadonlyArray<Followed<Key>>): ReadonlyMap<Key, bigint> =>
-  new Map(rows.map(({ backfilledTo, key }) => [key, backfilledTo]))
-
-/**
- * A list counts like a follow. Only a fan-out adds posts to the feed caches of pulled authors, so their backfills are
- * delivered.
- */
-const followedAuthors = (sql: SqlClient.SqlClient, { Post, Tombstone }: ChangeSet) =>
-  Effect.map(
-    sql<Followed<AccountId>>`
-      SELECT account AS key,
-        (SELECT coalesce(max(followed_at), 0) FROM backfills WHERE author = a.account AND a.mode = 0) AS "backfilledTo"
-      FROM authors a WHERE account = ANY(${int8s([...Post, ...Tombstone].map(sourceOf))})
-        AND (followers > 0 OR EXISTS (SELECT FROM list_members m WHERE m.account = a.account OFFSET 0))`,
-    byKey
-  )
-
 const publicTagsOf = (post: ReplicatedPost): ReadonlyArray<string> =>
   Audience.isPublic(audienceOf(post)) ? post.tags.map((tag) => storable(Feeds.storedKey(tag))) : []
 
+/** Returns the followed hashtags, each with the id below which a waiting backfill covers its posts, or 0. */
 const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed }: Arrival) => {
   const tags = [...new Set(Post.flatMap(publicTagsOf))]
-  return tags.length === 0 ? Effect.succeed(byKey<string>([])) : Effect.map(
-    sql<Followed<string>>`
-      SELECT t.tag AS key,
+  return tags.length === 0 ? Effect.succeed(new Map<string, bigint>()) : Effect.map(
+    sql<{ tag: string; backfilledTo: bigint }>`
+      SELECT t.tag,
         (SELECT coalesce(max(followed_at), 0) FROM backfills b WHERE ${confirmed} AND b.author IS NULL AND b.tag = t.tag) AS "backfilledTo"
       FROM unnest(${texts(tags)}) AS t (tag) WHERE EXISTS (SELECT FROM followed_tags f WHERE f.tag = t.tag OFFSET 0)`,
-    byKey
+    (rows) => new Map(rows.map(({ backfilledTo, tag }) => [tag, backfilledTo]))
   )
 }
 
@@ -97,9 +76,9 @@ export const find = Effect.fnUntraced(function*(
   datacenters: Datacenters,
   retention: Retention.Retention,
   set: ChangeSet,
+  sources: Sources,
   arrival: Arrival
 ): Effect.fn.Return<RowSelection, SqlError.SqlError> {
-  const authors = yield* followedAuthors(sql, set)
   const tags = yield* followedTags(sql, set, arrival)
   const tagsOf = (post: ReplicatedPost) => publicTagsOf(post).filter((tag) => tags.has(tag))
   // An announcement has the version at the time of sending, so a post may first arrive as an edit.
@@ -111,7 +90,8 @@ export const find = Effect.fnUntraced(function*(
 
   const of = (post: ReplicatedPost): Treatment => {
     if (concernsUs(datacenters, retention, post)) return "deliver"
-    const follows = [authors.get(sourceOf(post)) ?? [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
+    const source = sources.get(sourceOf(post))
+    const follows = [source?.isFollowed ? source.backfilledTo : [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
     // A new post is delivered however long its link was down.
     const isNew = (!arrival.confirmed && post.version === 1) || unseen.has(post.id)
     if (follows.length === 0 || (post.id < retention.rowsFrom && !isNew)) {
@@ -124,7 +104,8 @@ export const find = Effect.fnUntraced(function*(
     of,
     // The owner of a group answers for its timeline, also by hashtag.
     tagsOf: (post) => post.group !== undefined && isOwn(datacenters, post.group) ? post.tags : tagsOf(post),
-    mayHaveExpired: ({ author, group, id }) => id < retention.rowsFrom && group === undefined && authors.has(author),
+    mayHaveExpired: ({ author, group, id }) =>
+      id < retention.rowsFrom && group === undefined && sources.get(author)?.isFollowed === true,
     isSparse: true
   }
 })

@@ -50,6 +50,7 @@ export const nothingApplied = {
   unknownAccounts: [],
   changedPosts: [],
   liveEvents: [],
+  sources: new Map(),
   relationsChanged: [],
   hasOutboxRows: false
 }

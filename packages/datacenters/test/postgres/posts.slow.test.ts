@@ -140,7 +140,7 @@ describe("replication of posts", () => {
       yield* north!.run(Effect.flatMap(PostStore, (posts) => posts.remove(id)))
       yield* replicateAll([north!, south!])
       assert.isUndefined(yield* postOf(south!, id))
-      const late = yield* apply(south!, 0, changes)
+      const { sources: _, ...late } = yield* apply(south!, 0, changes)
       assert.deepStrictEqual(late, {
         unknownOldPosts: [],
         unknownAccounts: [],

@@ -205,6 +205,15 @@ export const detachEntity = (actor: AuthorActor): void => {
   actor.entities--
 }
 
+/**
+ * Prepares the delivery of a remote post. No commit of this actor returns the row, so an actor without an entity must
+ * read it again.
+ */
+export const beforeRemotePost = (actor: AuthorActor, now: number): void => {
+  actor.usedAt = now
+  if (actor.entities === 0) forget(actor)
+}
+
 /** Puts a post into its author's mailbox. Returns true if the actor must now ask for a turn. */
 export const submit = (submission: Submission, now: number): boolean => {
   const { state } = submission

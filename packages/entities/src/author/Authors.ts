@@ -32,6 +32,8 @@ export interface Authors {
    * when each post is refused, or committed and in its author's own window.
    */
   readonly publish: (posts: ReadonlyArray<NewPost>, ticket?: bigint) => Effect.Effect<ReadonlyArray<AuthorState.Answer>>
+  /** Returns the state with which to deliver a committed remote post. This runner must have the author's shard. */
+  readonly forRemotePost: (account: AccountId) => AuthorState.AuthorState
   /** How many actors run. */
   readonly count: () => number
 }
@@ -169,5 +171,11 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
         return Effect.sync(() => submissions.forEach(AuthorState.withdraw))
       })
 
-    return { hold, publish, count: () => running.size } satisfies Authors
+    const forRemotePost: Authors["forRemotePost"] = (account) => {
+      const actor = actorOf(account)
+      AuthorState.beforeRemotePost(actor, runner.now())
+      return actor
+    }
+
+    return { hold, publish, forRemotePost, count: () => running.size } satisfies Authors
   })

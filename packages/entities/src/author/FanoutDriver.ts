@@ -169,7 +169,7 @@ const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
 const isDeliveredBy = (post: Post, account: AccountId): boolean =>
   Audience.reachesFollowers(Audience.of(post)) || Groups.of(post) === account
 
-/** Delivers a remote post whose outbox row another runner looks after (`RemotePosts.ts`). */
+/** Delivers a remote post whose outbox row `RemotePosts.ts` looks after. */
 export const deliverRemote = (
   runner: Needs,
   state: AuthorState.AuthorState,

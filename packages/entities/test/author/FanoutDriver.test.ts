@@ -13,6 +13,7 @@ import * as AuthorState from "../../src/author/AuthorState.ts"
 import * as FanoutDriver from "../../src/author/FanoutDriver.ts"
 import type { FollowerCache } from "../../src/author/FollowerCache.ts"
 import * as NewPosts from "../../src/author/NewPosts.ts"
+import * as RemotePosts from "../../src/author/RemotePosts.ts"
 import type { NewPost } from "../../src/Invalidations.ts"
 import type { Runner } from "../../src/Runner.ts"
 
@@ -220,4 +221,48 @@ describe("the posts of one commit", () => {
     assert.deepStrictEqual(deliver(0, { fanoutsMax: 0 }), { ...nothing, left: [[8n, []], [9n, []]] })
     assert.deepStrictEqual(deliver(0, { isRepeated: true }), { ...nothing, left: [] })
   })
+})
+
+describe("a remote post", () => {
+  const start = (isHere: boolean) => {
+    const { finished, reached, runner } = makeRunner(() => 0)
+    const [messages, forked] = [[], []]
+    const stored = { numbers: Uint32Array.of(20) }
+    const followers = () =>
+      Effect.sync(() => ({ followers: FollowerSet.from(stored.numbers, Uint16Array.of(2)), edgeSequence: 0 }))
+    const actor = AuthorState.makeActor(ann, { ...source, followers })
+    const send = RemotePosts.make(
+      {
+        ...runner,
+        settings: { ...runner.settings, claimMillis: 1_000 },
+        directory: { ...runner.directory, holdsLock: () => isHere },
+        actors: { author: () => ({ Deliver: ({ postId }) => Effect.sync(() => void messages.push(postId)) }) },
+        runFork: (effect) => forked.push(effect)
+      },
+      { forRemotePost: () => (AuthorState.beforeRemotePost(actor, 0), actor) },
+      {}
+    )
+    const deliver = (id: bigint) => {
+      send(id, [{ id, author: ann, replyTo: null, repostOf: null, visibility: 0 }])
+      return forked.pop()
+    }
+    return { deliver, finished, messages, reached, stored }
+  }
+
+  it.effect("needs no message if its author is on this runner, and goes to the present followers", () =>
+    Effect.gen(function*() {
+      const { deliver, finished, messages, reached, stored } = start(true)
+      yield* deliver(1n)
+      stored.numbers = Uint32Array.of(21)
+      yield* deliver(2n)
+      assert.deepStrictEqual(reached, [[kinds.push, 2, [20]], [kinds.push, 2, [21]]])
+      assert.deepStrictEqual([messages, finished], [[], [1n, 2n]])
+    }))
+
+  it.effect("is sent to its author on another runner", () =>
+    Effect.gen(function*() {
+      const { deliver, finished, messages, reached } = start(false)
+      yield* deliver(1n)
+      assert.deepStrictEqual([reached, messages, finished], [[], [1n], [1n]])
+    }))
 })

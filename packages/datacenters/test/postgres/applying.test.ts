@@ -1,0 +1,57 @@
+/** What the transaction of a message costs, and when it refuses to begin. */
+import { assert, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { SqlClient, Statement } from "effect/sql"
+import { GossipStore } from "../../src/gossip/GossipStore.ts"
+import * as Retention from "../../src/rows/Retention.ts"
+import { account, accountAt, follow, makeDatacenters, post, replicateAll, takeOutgoing } from "./GossipFixture.ts"
+
+/** The south is sparse, and has a follower of the northern author. */
+const start = Effect.gen(function*() {
+  const [north, south] = yield* makeDatacenters(2)
+  const [ann, bob] = [yield* account(north, "ann"), yield* account(south, "bob")]
+  yield* replicateAll([north, south])
+  yield* follow(south, bob, yield* accountAt(south, ann))
+  yield* replicateAll([north, south])
+  const sql = yield* south.run(SqlClient.SqlClient)
+  yield* Retention.raise(sql, 86_400_000)
+  const gossip = yield* south.run(GossipStore)
+  const announce = Effect.map(
+    Effect.andThen(Effect.suspend(() => post(north, ann)), takeOutgoing(north)),
+    (sent) => sent.map(({ change }) => change).filter(({ _tag }) => _tag === "Post")
+  )
+  return { ann, announce, gossip, sql }
+})
+
+it.live("a post takes five statements with a hashtag, and wakes the outbox only for a subscriber", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const { ann, announce, gossip, sql } = yield* start
+    const [changes, statements] = [yield* announce, []]
+    const applied = yield* Effect.provideService(
+      gossip.applyIfCaughtUp(0, changes.map((change) => ({ ...change, tags: ["herons"] })), false, [], {}),
+      Statement.CurrentTransformer,
+      (statement) => Effect.as(Effect.sync(() => statements.push(statement.compile()[0])), statement)
+    )
+    assert.lengthOf(statements, 5)
+    assert.deepStrictEqual([applied.hasOutboxRows, applied.fanout.posts.length], [false, 1])
+    assert.strictEqual(applied.sources.get(ann.id).followers, 1)
+
+    yield* sql`UPDATE follows SET notify = true`
+    const notifying = yield* announce
+    assert.isTrue((yield* gossip.apply(0, notifying)).hasOutboxRows)
+    assert.lengthOf(yield* sql`SELECT FROM notifications WHERE object = ${notifying[0].id}`, 1)
+  })))
+
+it.live("nothing is applied ahead of its sender's restrictions, also if a failover has taken them back (I23)", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const { announce, gossip, sql } = yield* start
+    const applyNext = Effect.flatMap(
+      announce,
+      (changes) => gossip.applyIfCaughtUp(0, changes, false, [], { sanctions: "7" })
+    )
+    yield* sql`INSERT INTO replicated_cursors VALUES (0, 'sanctions', 7, 7)`
+    assert.notProperty(yield* applyNext, "behind")
+    yield* sql`UPDATE replicated_cursors SET complete_to = 6`
+    assert.deepStrictEqual(yield* applyNext, { behind: ["sanctions"] })
+    assert.lengthOf(yield* sql`SELECT FROM posts`, 1)
+  })))
