@@ -83,14 +83,20 @@ it.live(
 )
 
 it.live(
-  "a new private group is not taken for a person while its row is missing",
+  "a new group is not taken for a person while its row is missing",
   Cells.run(function*({ east, west, ...cells }) {
     const [teacher, pupil, outsider] = [yield* cells.join(east), yield* cells.join(west), yield* cells.join(west)]
     yield* cells.settle
     cells.stop("east", "west", "poll")
-    for (const [username, slow] of [["by_gossip", "repair"], ["by_repair", "toAll"]]) {
+    for (
+      const [username, visibility, slow] of [
+        ["by_gossip", "private", "repair"],
+        ["by_repair", "private", "toAll"],
+        ["for_all", "public", "repair"]
+      ]
+    ) {
       cells.stop("east", "west", "tables", slow)
-      const group = yield* teacher.send("POST", "/x/groups", { username, visibility: "private", joining: "open" })
+      const group = yield* teacher.send("POST", "/x/groups", { username, visibility, joining: "open" })
       yield* Cells.holds(west, "EXISTS (SELECT FROM gossip_waiting WHERE message IS NOT NULL)")
       assert.isEmpty(yield* rows(west, `SELECT FROM accounts WHERE username = '${username}'`))
 
@@ -98,7 +104,7 @@ it.live(
       yield* People.soon("the group is known", pupil.send("POST", `/x/groups/${group.id}/join`))
       const post = yield* pupil.post(`@${username} ${secret}`, { visibility: "public" })
       assert.strictEqual(post.group.id, group.id)
-      yield* Cells.findsNothing(outsider, post)
+      if (visibility === "private") yield* Cells.findsNothing(outsider, post)
       cells.resume("east", "west", slow)
       yield* Cells.holds(west, "NOT EXISTS (SELECT FROM gossip_waiting)")
     }

@@ -39,7 +39,7 @@ const addOwner = (sql: SqlClient.SqlClient, id: AccountId, owner: AccountId) =>
 
 /**
  * `insertAccount` writes the account `id`. It comes second, so that its triggers do not take it for a person. It must
- * set `hide_collections` for a private group, since other datacenters look for that in the first version they get.
+ * set `hide_collections` for a private group, since datacenters of 0.11 look for that in the first version they get.
  */
 export const create = (
   sql: SqlClient.SqlClient,
