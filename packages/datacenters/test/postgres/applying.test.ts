@@ -1,8 +1,10 @@
-/** What the transaction of a message costs, and when it refuses to begin. */
+/** What a message costs its sender and its receiver, and when the receiver refuses to apply it. */
 import { assert, it } from "@effect/vitest"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
+import { positionsSql } from "../../src/restrictions/PositionStore.ts"
 import * as Retention from "../../src/rows/Retention.ts"
 import { account, accountAt, follow, makeDatacenters, post, replicateAll, takeOutgoing } from "./GossipFixture.ts"
 
@@ -54,4 +56,27 @@ it.live("nothing is applied ahead of its sender's restrictions, also if a failov
     yield* sql`UPDATE replicated_cursors SET complete_to = 6`
     assert.deepStrictEqual(yield* applyNext, { behind: ["sanctions"] })
     assert.lengthOf(yield* sql`SELECT FROM posts`, 1)
+  })))
+
+it.live("reading the positions does not look at each replicated table", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const { sql } = yield* start
+    const buffersOf = (expression) =>
+      Effect.map(
+        sql.unsafe(`EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) SELECT ${expression}`).values,
+        ([[[{ Plan }]]]) => Plan["Shared Hit Blocks"] + Plan["Shared Read Blocks"]
+      )
+    yield* sql`INSERT INTO server_options SELECT 'option ' || n, 'true' FROM generate_series(1, 500) n`
+    yield* sql`SELECT FROM replicated_positions()`
+    yield* sql`VACUUM ANALYZE replicated_rows, replicated_tables`
+    for (const read of [positionsSql, PendingWork.replicatedTables.sql, "count(*) FROM replicated_positions()"]) {
+      // The first call plans the function's statements, on this connection.
+      assert.isAtMost(yield* sql.withTransaction(Effect.andThen(buffersOf(read), buffersOf(read))), 12, read)
+    }
+
+    yield* sql`DROP INDEX replicated_rows_unnumbered`
+    const hasUnnumbered = sql`SELECT replicated_has_unnumbered()`.values
+    assert.deepStrictEqual(yield* hasUnnumbered, [[false]])
+    yield* sql`INSERT INTO server_options VALUES ('another', 'true')`
+    assert.deepStrictEqual(yield* hasUnnumbered, [[true]])
   })))

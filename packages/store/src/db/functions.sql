@@ -81,11 +81,25 @@ BEGIN
   IF FOUND THEN UPDATE replicated_tables SET position = latest WHERE name = of_table; END IF;
 END $$;
 
+-- Whether a change of any table waits for its position.
+CREATE FUNCTION replicated_has_unnumbered() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+BEGIN
+  -- After an upgrade, a runner builds the partial index. Until then, one lookup would read the whole table.
+  IF NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass('replicated_rows_unnumbered') AND indisvalid) THEN
+    RETURN EXISTS (SELECT FROM replicated_tables t
+      WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY 1 LIMIT 1) = 0);
+  END IF;
+  -- The order selects the partial index.
+  RETURN (SELECT changed_at FROM replicated_rows WHERE position = 0 ORDER BY 1 LIMIT 1) IS NOT NULL;
+END $$;
+
 -- Numbers all committed changes, and returns the tables with their positions.
 CREATE FUNCTION replicated_positions() RETURNS SETOF replicated_tables LANGUAGE plpgsql AS $$
 BEGIN
-  PERFORM replicated_number(name) FROM replicated_tables t
-  WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY position LIMIT 1) = 0;
+  IF replicated_has_unnumbered() THEN
+    PERFORM replicated_number(name) FROM replicated_tables t
+    WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY position LIMIT 1) = 0;
+  END IF;
   RETURN QUERY SELECT * FROM replicated_tables;
 END $$;
 

@@ -2227,6 +2227,7 @@ CREATE TABLE replicated_rows (
 );
 ALTER TABLE replicated_rows ADD CONSTRAINT replicated_rows_pkey PRIMARY KEY (table_name, key);
 CREATE INDEX replicated_rows_position ON replicated_rows USING btree (table_name, "position");
+CREATE INDEX replicated_rows_unnumbered ON replicated_rows USING btree (changed_at) WHERE "position" = 0;
 
 -- The tables that are replicated row by row.
 CREATE TABLE replicated_tables (

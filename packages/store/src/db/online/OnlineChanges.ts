@@ -19,6 +19,11 @@ import * as TableFill from "./TableFill.ts"
 
 const all: ReadonlyArray<Change> = [
   IndexBuild.of({
+    name: "replicated_rows_unnumbered",
+    table: "replicated_rows",
+    shape: `USING btree (changed_at) WHERE ("position" = 0)`
+  }),
+  IndexBuild.of({
     name: "posts_for_followers",
     table: "posts",
     shape: `USING btree (author, id DESC) WHERE ((deleted_at IS NULL) AND ${reachesFollowersInCatalog})`

@@ -750,6 +750,31 @@ BEGIN
   DELETE FROM group_events WHERE group_id = of_group AND account = person AND kind = of_kind AND kind <> 17;
   INSERT INTO group_events (group_id, kind, account, sender) VALUES (of_group, of_kind, person, other);
 END $function$`,
+  `CREATE OR REPLACE FUNCTION replicated_has_unnumbered()
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  -- After an upgrade, a runner builds the partial index. Until then, one lookup would read the whole table.
+  IF NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass('replicated_rows_unnumbered') AND indisvalid) THEN
+    RETURN EXISTS (SELECT FROM replicated_tables t
+      WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY 1 LIMIT 1) = 0);
+  END IF;
+  -- The order selects the partial index.
+  RETURN (SELECT changed_at FROM replicated_rows WHERE position = 0 ORDER BY 1 LIMIT 1) IS NOT NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION replicated_positions()
+ RETURNS SETOF replicated_tables
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF replicated_has_unnumbered() THEN
+    PERFORM replicated_number(name) FROM replicated_tables t
+    WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY position LIMIT 1) = 0;
+  END IF;
+  RETURN QUERY SELECT * FROM replicated_tables;
+END $function$`,
   `CREATE OR REPLACE FUNCTION settle_sanctions(who bigint)
  RETURNS void
  LANGUAGE plpgsql
