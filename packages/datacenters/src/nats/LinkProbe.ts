@@ -1,4 +1,4 @@
-/** Checks every second whether the server of another datacenter answers, and how many of its messages wait for us. */
+/** Checks every two seconds whether the server of another datacenter answers, and how many of its messages wait for us. */
 import type { NatsConnection } from "@nats-io/transport-node"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
@@ -32,13 +32,16 @@ export const run = (
 ): Effect.Effect<() => LinkState, never, Scope.Scope> =>
   Effect.gen(function*() {
     let state: LinkState = { connected: false, pending: 0, since: yield* Clock.currentTimeMillis }
+    /** The first connection ends no outage, and is not logged. */
+    let wasLost = false
     const set = (connected: boolean, pending: number) =>
       Effect.flatMap(Clock.currentTimeMillis, (now) => {
         const changed = connected !== state.connected
         state = { connected, pending, since: changed ? now : state.since }
         linkUp.at(origin).value = connected ? 1 : 0
         linkPending.at(origin).value = pending
-        if (!changed) return Effect.void
+        wasLost ||= changed && !connected
+        if (!changed || !wasLost) return Effect.void
         return Effect.logInfo(connected ? Logs.names.linkBack : Logs.names.linkLost).pipe(
           Effect.annotateLogs({ datacenter: origin })
         )
