@@ -1,24 +1,39 @@
 /** Holds what idle cells cost, and that writes cross without polling. */
-import { inject, it } from "@effect/vitest"
+import { assert, inject, it } from "@effect/vitest"
 import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
 import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
 import { Statement } from "effect/sql"
 import * as Site from "./answers/Site.ts"
+import * as Channels from "./inProcess/Channels.ts"
 import * as Deployment from "./inProcess/Deployment.ts"
 import * as Fronts from "./inProcess/Fronts.ts"
 import * as People from "./People.ts"
 
 /** Four of them read the change log, one for each front. */
-const statementsPerSecondMax = 40
+const statementsPerSecondMax = 20
+const requestsPerSecondMax = 12
 
 /** Counts by the rounds of the check for work, since a slow machine slows all loops alike. */
 const costOfRest = Effect.fnUntraced(function*(seen) {
   seen.statements = []
-  seen.checks = 0
+  seen.checks = seen.requests.length = 0
   yield* People.until("five checks in each cell", Effect.sync(() => seen.checks), (checks) => checks >= 20)
-  const perSecond = (part) => seen.statements.filter((text) => text.includes(part)).length / (seen.checks / 4)
-  return { all: perSecond(""), heartbeats: perSecond("replicated_positions()") }
+  const perSecond = ({ length }) => length / (seen.checks / 4)
+  return { statements: perSecond(seen.statements), requests: perSecond(seen.requests) }
+})
+
+/** Twice, since the routine poll every 30 s may bring one of the rows. */
+const tablesCross = Effect.fnUntraced(function*([east, ...others], seen) {
+  for (const name of ["first", "second"]) {
+    seen.checks = 0
+    yield* Site.rows(east, `INSERT INTO server_options VALUES ('${name}', 'true')`)
+    for (const at of others) {
+      const copied = Site.rows(at, `SELECT FROM server_options WHERE name = '${name}'`)
+      yield* People.until(`the ${name} option`, copied, ({ length }) => length > 0)
+    }
+    assert.isBelow(seen.checks / 4, 10)
+  }
 })
 
 const writesCross = Effect.fnUntraced(function*(all, urls) {
@@ -39,8 +54,9 @@ const writesCross = Effect.fnUntraced(function*(all, urls) {
   yield* arrives(east, "posts WHERE deleted_at IS NOT NULL")
 })
 
-it.live("four idle cells run few statements, and a write wakes the sender", () => {
-  const seen = { statements: [], checks: 0 }
+it.live("four idle cells do little, and a write wakes the sender and the polls", () => {
+  const { network, requests } = Channels.make()
+  const seen = { statements: [], requests, checks: 0 }
   let isChecking = true
   const aroundRounds = (name, round) => {
     if (name.startsWith("repair-")) return Effect.void
@@ -52,6 +68,7 @@ it.live("four idle cells run few statements, and a write wakes the sender", () =
       seed: 1,
       datacenters: 4,
       site: "main",
+      network,
       settings: { sweepMillis: 1_000 },
       gossip: { ...GossipContext.serverDefaults, rowMillis: 7 * 86_400_000 }
     })
@@ -61,7 +78,12 @@ it.live("four idle cells run few statements, and a write wakes the sender", () =
       (at) =>
         Fronts.serve(at, { topology: { datacenters: { ...at.running().replication.datacenters, site: undefined } } })
     )
-    yield* People.until("rest", costOfRest(seen), (cost) => cost.all <= statementsPerSecondMax && cost.heartbeats <= 6)
+    yield* People.until(
+      "rest",
+      costOfRest(seen),
+      (cost) => cost.statements <= statementsPerSecondMax && cost.requests <= requestsPerSecondMax
+    )
+    yield* tablesCross(all, seen)
     isChecking = false
     yield* writesCross(all, urls)
   }).pipe(

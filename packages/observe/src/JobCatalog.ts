@@ -137,6 +137,9 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   "Runners, with several datacenters": {
     "owner-invalidations": "drops changed posts from the cache that answers other datacenters",
     "gossip-wake-ups": "wakes the sender and the backfill after a write",
+    "stamp-renew": "notices changes that other datacenters must copy",
+    "stamps-receive": "starts a poll when another datacenter has such changes",
+    "stamps-expire": "resumes regular polls of a datacenter that is silent",
     "owner-requests": "fetches missing accounts and old posts",
     "remote-posts": "delivers remote posts to public timelines",
     "remote-prefetch": "prefetches popular remote posts"

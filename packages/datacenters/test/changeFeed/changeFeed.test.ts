@@ -47,6 +47,7 @@ it("the largest message fits into a request", () => {
   const message = {
     owner: 63,
     epoch: crypto.randomUUID(),
+    stamp: crypto.randomUUID(),
     sequence: most,
     posts: FeedMessage.encodePosts(posts),
     accounts: Array.from({ length: FeedMessage.accountsMax }, () => totals)

@@ -5,6 +5,7 @@ import { Effect, Queue, Stream } from "effect"
 import { Sharding } from "effect/cluster"
 import * as FeedMessage from "../../src/changeFeed/FeedMessage.ts"
 import * as FeedSender from "../../src/changeFeed/FeedSender.ts"
+import * as Stamps from "../../src/changeFeed/Stamps.ts"
 import { EndedProcesses } from "../../src/gossip/GossipContext.ts"
 import { answer } from "../../src/links/DatacenterCalls.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
@@ -26,7 +27,7 @@ it.live("the feed begins a new epoch after too many changes, and after a process
     const received = yield* Queue.unbounded()
     const ended = yield* Queue.unbounded()
     yield* answer(reader, FeedMessage.changes, (message) => Effect.as(Queue.offer(received, message), {}))
-    const sender = yield* FeedSender.start(owner, { accounts })
+    const sender = yield* FeedSender.start(owner, { accounts }, Stamps.make())
     yield* Effect.provideService(OwnChanges.listen(owner, [sender]), EndedProcesses, Stream.fromQueue(ended))
     const next = (until) => Effect.repeat(Queue.take(received), { until, times: 5 })
 
