@@ -13,9 +13,9 @@ const { id } = Fixture.post(1)
 /** The post is loaded after the first message of its owner. */
 const start = () => {
   const coverage = FeedCoverage.make(Fixture.topology(0))
-  const receive = (epoch, sequence) => {
+  const receive = (epoch, sequence, more = {}) => {
     vi.advanceTimersByTime(1_000)
-    coverage.record(1, { epoch, sequence })
+    return coverage.record(1, { epoch, sequence, ...more })
   }
   assert.isFalse(coverage.covers(id, performance.now()), "an owner of an earlier release sends no feed")
   receive("a", 7)
@@ -40,6 +40,18 @@ it.each([["a", 9], ["b", 8]])("after a jump to message %s%i, only later loads ar
   assert.isTrue(coverage.covers(id, performance.now()))
 })
 
+it("a message that repeats lost changes leaves no gap, and covers once nothing more is waiting", () => {
+  const { isCovered, receive } = start()
+  vi.advanceTimersByTime(60_000)
+  receive("a", 20, { follows: 7, hasMore: true })
+  assert.isFalse(isCovered())
+  receive("a", 21, { follows: 20 })
+  assert.isFalse(receive("a", 8, { follows: 7 }), "a late message is ignored")
+  assert.isTrue(isCovered())
+  receive("a", 23, { follows: 22 })
+  assert.isFalse(isCovered(), "the bus has lost a confirmed message")
+})
+
 it("the largest message fits into a request", () => {
   const posts = Array.from({ length: FeedMessage.postsMax }, (_, i) => id + BigInt(i))
   const most = 2 ** 31 - 1
@@ -49,6 +61,8 @@ it("the largest message fits into a request", () => {
     epoch: crypto.randomUUID(),
     stamp: crypto.randomUUID(),
     sequence: most,
+    follows: most,
+    hasMore: false,
     posts: FeedMessage.encodePosts(posts),
     accounts: Array.from({ length: FeedMessage.accountsMax }, () => totals)
   }

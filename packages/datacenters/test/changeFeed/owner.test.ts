@@ -3,6 +3,7 @@ import { assert, it } from "@effect/vitest"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Effect, Queue, Stream } from "effect"
 import { Sharding } from "effect/cluster"
+import * as FeedBacklog from "../../src/changeFeed/FeedBacklog.ts"
 import * as FeedMessage from "../../src/changeFeed/FeedMessage.ts"
 import * as FeedSender from "../../src/changeFeed/FeedSender.ts"
 import * as Stamps from "../../src/changeFeed/Stamps.ts"
@@ -20,6 +21,34 @@ const start = Effect.suspend(() => {
 })
 
 const accounts = () => Effect.succeed([])
+
+it.effect("the changes of a failed message are sent again, with the totals of that time", () =>
+  Effect.gen(function*() {
+    const backlog = FeedBacklog.make()
+    const sent = []
+    const round = (followers, failing?) => {
+      const cache = { accounts: (ids) => Effect.succeed(ids.map((id) => ({ id, followers }))) }
+      return Effect.exit(FeedBacklog.send(backlog, cache, (message) => {
+        const { accounts, follows, hasMore, sequence } = message
+        const posts = FeedMessage.decodePosts(message.posts).length
+        sent.push([sequence, follows, hasMore, posts, accounts.length, accounts[0]?.followers])
+        return sequence === failing ? Effect.fail("down") : Effect.void
+      }))
+    }
+    const { accountsMax, postsMax } = FeedMessage
+    for (let id = 0; id <= postsMax; id++) backlog.posts.add(BigInt(id))
+    for (let id = 0; id <= 2 * accountsMax; id++) backlog.accounts.add(BigInt(id))
+    yield* round(5, 2)
+    yield* round(6)
+    yield* round(7)
+    assert.deepStrictEqual(sent, [
+      [1, 0, true, postsMax, accountsMax, 5],
+      [2, 1, true, 1, accountsMax, 5],
+      [4, 1, true, 1, accountsMax, 6],
+      [5, 4, false, 0, 1, 6],
+      [6, 5, false, 0, 0, undefined]
+    ])
+  }))
 
 it.live("the feed begins a new epoch after too many changes, and after a process has ended", () =>
   Effect.gen(function*() {

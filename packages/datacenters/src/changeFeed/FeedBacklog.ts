@@ -1,0 +1,82 @@
+/**
+ * The changes that one receiver of the change feed has not confirmed. Those of a failed message are sent again, since a
+ * gap would make the receiver reload all of this owner's posts and accounts, just when one of the two is overloaded.
+ */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { Effect, Iterable as Iterables } from "effect"
+import { randomUUID } from "node:crypto"
+import type { OwnerCache } from "../owner/OwnerCache.ts"
+import * as FeedMessage from "./FeedMessage.ts"
+
+/** A backlog that needs more messages is replaced by a new epoch. */
+const messagesMax = 50
+
+export interface Backlog {
+  readonly epoch: string
+  /** The last sequence number that was taken, and the last one that the receiver has confirmed. */
+  sequence: number
+  confirmed: number
+  /** The stamp of the last round that has sent messages (Stamps.ts), and the number of rounds since. */
+  stamp: string
+  idleRounds: number
+  readonly posts: Set<PostId>
+  readonly accounts: Set<AccountId>
+}
+
+export const make = (): Backlog => ({
+  epoch: randomUUID(),
+  sequence: 0,
+  confirmed: 0,
+  stamp: "",
+  idleRounds: 0,
+  posts: new Set(),
+  accounts: new Set()
+})
+
+/** Returns whether this round must send a message. */
+export const countRound = (backlog: Backlog, stamp: string): boolean =>
+  backlog.posts.size + backlog.accounts.size > 0 || backlog.stamp !== stamp || backlog.confirmed < backlog.sequence ||
+  ++backlog.idleRounds >= FeedMessage.idleRounds
+
+/** An empty backlog needs one message too. */
+const messagesFor = ({ accounts, posts }: Backlog): number =>
+  Math.max(1, Math.ceil(posts.size / FeedMessage.postsMax), Math.ceil(accounts.size / FeedMessage.accountsMax))
+
+export const isTooLong = (backlog: Backlog): boolean => messagesFor(backlog) > messagesMax
+
+const takeOldest = <A>(pending: Set<A>, count: number): ReadonlyArray<A> => {
+  const taken = [...Iterables.take(pending, count)]
+  for (const one of taken) pending.delete(one)
+  return taken
+}
+
+/** Sends the backlog, until a message fails. All numbers are taken first, so that 0.11 sees a gap after a failure. */
+export const send = Effect.fnUntraced(function*<E>(
+  backlog: Backlog,
+  cache: Pick<OwnerCache, "accounts">,
+  ask: (message: FeedMessage.Changes) => Effect.Effect<unknown, E>
+) {
+  backlog.idleRounds = 0
+  const first = backlog.sequence + 1
+  const last = backlog.sequence += messagesFor(backlog)
+  for (let sequence = first; sequence <= last; sequence++) {
+    const posts = takeOldest(backlog.posts, FeedMessage.postsMax)
+    const accounts = takeOldest(backlog.accounts, FeedMessage.accountsMax)
+    const putBack = Effect.sync(() => {
+      for (const id of posts) backlog.posts.add(id)
+      for (const id of accounts) backlog.accounts.add(id)
+    })
+    const sent = Effect.flatMap(cache.accounts(accounts), (totals) =>
+      ask({
+        epoch: backlog.epoch,
+        stamp: backlog.stamp,
+        sequence,
+        follows: backlog.confirmed,
+        hasMore: sequence < last,
+        posts: FeedMessage.encodePosts(posts),
+        accounts: totals
+      }))
+    yield* Effect.onError(sent, () => putBack)
+    backlog.confirmed = sequence
+  }
+})
