@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { LocalNo } from "@rookery/domain/ids/Ids"
 import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Deferred, Effect, Fiber } from "effect"
+import * as Renewal from "../../src/cache/Renewal.ts"
 import * as RenderedAccounts from "../../src/read/RenderedAccounts.ts"
 import { clockAt } from "../fixtures/Clock.ts"
 import { eventually, settingsOf } from "../fixtures/FrontFixture.ts"
@@ -37,6 +38,31 @@ describe("accounts in use", () => {
       }
       yield* eventually(Effect.sync(() => loaded.length), (count) => count > 2, 5_000)
       assert.deepStrictEqual(loaded, [1, 2, 1, 2])
+    }))
+})
+
+describe("a remote account", () => {
+  it.live("takes new counters in place, and is renewed while its owner reports them", () =>
+    Effect.gen(function*() {
+      const clock = yield* clockAt(0)
+      const state = { loads: 0, isCovered: true }
+      const byNos = (nos) => Effect.sync(() => (state.loads++, nos.map((no) => ({ ...accountOf(no), remote: true }))))
+      const settings = settingsOf({})
+      const renewal = Renewal.make()
+      const cache = yield* Effect.provideService(
+        RenderedAccounts.make({ byNos }, settings, settings.limits, { areCurrent: () => state.isCovered }),
+        Renewal.Current,
+        renewal
+      )
+      const followersAndLoadsAt = (now) => {
+        clock.mockReturnValue(renewal.renewedAt = now)
+        return Effect.map(cache.all([1]), ([{ json }]) => [JSON.parse(json).followers_count, state.loads])
+      }
+      const [stored] = yield* followersAndLoadsAt(0)
+      cache.setTotals({ id: 1n, followers: 77, following: 0, statuses: 0, lastStatusAt: null })
+      assert.deepStrictEqual(yield* followersAndLoadsAt(300_000), [77, 1])
+      state.isCovered = false
+      assert.deepStrictEqual(yield* followersAndLoadsAt(300_000), [stored, 2])
     }))
 })
 
