@@ -11,7 +11,10 @@ interface Options<A> extends Pick<LoadingCache.Options<string, A>, "bytesMax" | 
   readonly waitMillis?: number
 }
 
-/** Returns a function that asks one datacenter. The caller limits the time in the cache's queue. */
+/**
+ * Returns a function that asks one datacenter. Only calls with the same `version` share an answer. The caller limits the
+ * time in the cache's queue.
+ */
 export const make = Effect.fnUntraced(function*<Q, A>(topology: Linked, kind: RequestKind<Q, A>, options: Options<A>) {
   const { bytesOf, waitMillis = OwnerGuard.waitMillis, ...limits } = options
   const cache = yield* LoadingCache.make<string, { readonly answer: A; readonly bytes: number }>({
@@ -27,9 +30,9 @@ export const make = Effect.fnUntraced(function*<Q, A>(topology: Linked, kind: Re
       return new Map(answer === undefined ? [] : [[key, { answer, bytes: bytesOf(key, answer) }]])
     })
   })
-  return (to: number, question: Q) =>
+  return (to: number, question: Q, version = 0) =>
     Effect.flatMap(
-      Effect.orDie(cache.all([`${to} ${encodeText(kind.request, question)}`])),
+      Effect.orDie(cache.all([`${to}:${version} ${encodeText(kind.request, question)}`])),
       ([found]) => found ? Effect.succeed(found.answer) : Effect.fail(unanswered(topology, to, "down"))
     )
 })

@@ -237,17 +237,15 @@ export const make = (
     let isPartial = false
     const read: Array<bigint> = []
     const skeleton: SkeletonRead<E | StoreError> = (part) =>
-      Effect.flatMap(
-        timeline.skeleton(part),
-        (local) =>
-          Effect.map(
-            typeof source === "function" ? source(part, local) : owners.page(source, part, local),
-            (completed) => {
-              isPartial ||= completed.isPartial
-              read.push(...completed.value)
-              return completed.value
-            }
-          )
+      Effect.map(
+        typeof source === "function"
+          ? Effect.flatMap(timeline.skeleton(part), (local) => source(part, local))
+          : owners.page(source, part, Effect.suspend(() => timeline.skeleton(part))),
+        (completed) => {
+          isPartial ||= completed.isPartial
+          read.push(...completed.value)
+          return completed.value
+        }
       )
     return Effect.map(
       readFull({ ...timeline, skeleton }, query),

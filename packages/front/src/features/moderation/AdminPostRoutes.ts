@@ -46,7 +46,7 @@ const list = (deps: Needs) =>
         query: Input.pageBounds(yield* decodePage(request.fields)),
         read: (query) =>
           Effect.gen(function*() {
-            const local = yield* deps.timelines.authorPage(author, { ...query, ...filter })
+            const local = deps.timelines.authorPage(author, { ...query, ...filter })
             const completed = yield* deps.reader.owners.page(source, query, local)
             const ids = completed.value
             const open = yield* openPosts(deps, ids)

@@ -54,9 +54,9 @@ export const idsOf = (deps: Needs, me: Account): SkeletonRead<ApiError | StoreEr
 /** Like `idsOf`, with the old posts that only other datacenters have. */
 export const allIdsOf =
   (deps: Needs & Pick<Deps, "reader">, me: Account): SkeletonRead<ApiError | StoreError> => (query) =>
-    idsOf(deps, me)(query).pipe(
-      Effect.flatMap((local) => deps.reader.owners.page({ _tag: "Home", reader: me.id }, query, local)),
-      Effect.map(({ value }) => value)
+    Effect.map(
+      deps.reader.owners.page({ _tag: "Home", reader: me.id }, query, idsOf(deps, me)(query)),
+      ({ value }) => value
     )
 
 const idsOfEntries = (entries: ReadonlyArray<Entry>): ReadonlyArray<bigint> => entries.map((entry) => entry.id)

@@ -8,8 +8,15 @@ import type { AuthorPages } from "./AuthorPages.ts"
 export const markersSaved = (deps: Pick<Deps, "bus">, message: typeof MarkersSaved.Type): Effect.Effect<void> =>
   Invalidations.announce(deps, message)
 
-export const listener = ({ authorPages }: { readonly authorPages: AuthorPages }): Invalidations.Listener => ({
-  AuthorsPosted: ({ accountIds }) => accountIds.forEach((id) => authorPages.drop(BigInt(id))),
+export const listener = (
+  { authorPages, reader }: Pick<Deps, "reader"> & { readonly authorPages: AuthorPages }
+): Invalidations.Listener => ({
+  AuthorsPosted: ({ accountIds }) => {
+    for (const author of accountIds.map(BigInt)) {
+      authorPages.drop(author)
+      reader.owners.dropPages(author)
+    }
+  },
   Imported: () => authorPages.clear(),
   clear: () => authorPages.clear()
 })
