@@ -9,7 +9,9 @@
  */
 export const features = {
   /** 0.11 does not carry an account's removals from groups over to its successor. */
-  removalsInMoves: 8
+  removalsInMoves: 8,
+  /** A reply from another datacenter invalidates the post that it answers, even if no counter changes. */
+  announcedReplies: 8
 } as const
 
 export type Feature = keyof typeof features

@@ -46,7 +46,7 @@ const noBranches = { replies: [], next: null, isCut: false }
 const atOwner = ({ reader, remotePosts }: Needs, group: AccountId, { author, rendered }: Hydrated) =>
   !remotePosts.isRemote(group) ? Effect.succeed({ ...noBranches, isPartial: false }) : Effect.map(
     reader.owners.thread(
-      rendered.id,
+      rendered.post,
       { ancestorsMax: 1, branches: { author: author.row.id, from: 0n, size: repliesMax } },
       { ancestors: [], branches: noBranches }
     ),

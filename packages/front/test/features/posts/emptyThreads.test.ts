@@ -128,17 +128,22 @@ it.live("the audit finds a private reply that nobody has announced", () =>
     forImports
   ))
 
-it.live("beside another datacenter, posts are loaded without the flag", () =>
+it.live("beside another datacenter, posts have the flag unless a process of 0.11 may apply its replies", () =>
   withThreads(Effect.fnUntraced(function*({ emptyThread, sql }) {
     const { id } = yield* emptyThread()
     const flag = Effect.map((yield* PostStore).byIds([BigInt(id)], "page"), ([post]) => post.hasReplies)
-    assert.isFalse(yield* flag)
-    const beside = Effect.andThen(
-      sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'west', false, '{}')`,
-      flag
-    )
-    const rolledBack = sql.withTransaction(Effect.flatMap(beside, (value) => Effect.fail({ value })))
-    assert.deepStrictEqual(yield* Effect.flip(rolledBack), { value: undefined })
+    const flagAfter = (...changes) =>
+      Effect.andThen(Effect.all(changes), flag).pipe(
+        Effect.flatMap((value) => Effect.fail({ value })),
+        sql.withTransaction,
+        Effect.flip,
+        Effect.map(({ value }) => value)
+      )
+    const another = sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'west', false, '{}')`
+    const old = sql`UPDATE lease_levels SET level = 7`
+    assert.isFalse(yield* flagAfter(another))
+    assert.isFalse(yield* flagAfter(old))
+    assert.isUndefined(yield* flagAfter(another, old))
   })))
 
 it.live("imported replies show with the next read of the log, even if they are much older than their post", () =>
