@@ -2,6 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import * as OwnedPosts from "@rookery/datacenters/owner/OwnedPosts"
 import * as StateRequests from "@rookery/datacenters/rows/StateRequests"
+import * as Limits from "@rookery/domain/Limits"
 import * as Jobs from "@rookery/observe/Jobs"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect, Struct } from "effect"
@@ -16,14 +17,16 @@ const pastShortLifetime = Effect.sleep(8_500)
 const watchedFront = Effect.fnUntraced(function*({ all: [east], ann, serve }) {
   const { links } = east.running().replication
   const asked = []
+  const kinds = []
   const silent = new Set()
   const ask = (to, kind, ...rest) =>
     Effect.suspend(() => {
       if (kind === "post-states") asked.push(to)
+      kinds.push(kind)
       return silent.has(to) ? links.ask(to, "hang", ...rest) : links.ask(to, kind, ...rest)
     })
   const reader = Site.clientOf({ ...ann, frontsUrl: yield* serve(east, { links: { ...links, ask } }) })
-  return { reader, silent, takeAsked: () => asked.splice(0).sort((a, b) => a.localeCompare(b)) }
+  return { reader, silent, kinds, takeAsked: () => asked.splice(0).sort((a, b) => a.localeCompare(b)) }
 })
 
 const costsOfPages = Effect.fnUntraced(function*(site, statements) {
@@ -58,6 +61,64 @@ const costsOfPages = Effect.fnUntraced(function*(site, statements) {
   yield* shows("an edit", second, (post) => post.content.includes("edited"))
   yield* dan.remove(third.id)
   yield* shows("a deletion (I3)", third, (post) => post === undefined)
+})
+
+const costsOfWarmReads = Effect.fnUntraced(function*(site, statements) {
+  const { amy, bob, cat, dan, eve } = site
+  const { kinds, reader, silent } = yield* watchedFront(site)
+  const costOf = Effect.fnUntraced(function*(read, ...marks) {
+    statements.length = kinds.length = 0
+    yield* read
+    const reads = kinds.filter((kind) => ["post-states", "profile-posts", "thread"].includes(kind))
+    return [...reads, ...marks.flatMap((mark) => statements.filter((text) => text.includes(mark)).map(() => mark))]
+  })
+  const [post, own] = [yield* bob.post("liked"), yield* reader.post("mine")]
+  const read = reader.get(`/v1/statuses/${post.id}`)
+  const thread = ({ id }) =>
+    Effect.map(reader.get(`/v1/statuses/${id}/context`), ({ descendants }) => descendants.map((one) => one.id))
+  const threadCost = (root) => costOf(thread(root), "reply_to =", "SELECT conversation")
+  // The first load may have come before the first message of a feed.
+  yield* People.until("a free thread", Effect.delay(threadCost(post), 1_000), (cost) => cost.length === 0)
+  yield* thread(own)
+  assert.isEmpty(yield* threadCost(own))
+
+  const likers = [cat, reader, eve, amy]
+  // A front's first like goes without an envelope, and drops the post there.
+  for (const person of likers) yield* Effect.andThen(person.like(own.id), person.get(`/v1/statuses/${post.id}`))
+  yield* Effect.sleep(Limits.clockSkewMillisMax)
+  const likes = Effect.gen(function*() {
+    for (const [before, person] of likers.entries()) {
+      yield* person.like(post.id)
+      yield* People.until("a like", read, (shown) => shown.favourites_count === before + 1)
+    }
+    yield* pastShortLifetime
+    assert.include(yield* read, { favourites_count: 4, favourited: true })
+  })
+  assert.isEmpty(yield* costOf(likes, "ownEmoji", 'AS "pollChange"'))
+  yield* eve.send("POST", `/v1/statuses/${post.id}/unfavourite`)
+  yield* People.until("an unlike", read, (shown) => shown.favourites_count === 3)
+  yield* reader.send("POST", `/v1/statuses/${post.id}/unfavourite`)
+  assert.include(yield* read, { favourites_count: 2, favourited: false })
+
+  // No counter tells of the direct replies, and the owner of the first post does not get the second.
+  const roots = [own, yield* cat.post("root"), yield* cat.post("root")]
+  for (const [i, visibility] of ["direct", "direct", "public"].entries()) {
+    yield* People.until("an empty thread", Effect.delay(threadCost(roots[i]), 200), (cost) => cost.length === 0)
+    const text = visibility === "direct" ? "@ann reply" : "reply"
+    const { id } = yield* eve.post(text, { in_reply_to_id: roots[i].id, visibility })
+    yield* People.until(`reply ${i}`, thread(roots[i]), (ids) => ids.includes(id), 6)
+  }
+
+  const profile = reader.call(`/v1/accounts/${dan.id}/statuses`)
+  yield* Effect.andThen(profile, Effect.sleep(600))
+  assert.deepStrictEqual(yield* costOf(profile, "without_replies"), ["profile-posts"])
+  const newest = yield* dan.post("new")
+  yield* People.until("Home", Effect.andThen(profile, reader.home), (page) => page.some(({ id }) => id === newest.id))
+  assert.strictEqual((yield* profile).json[0].id, newest.id, "a profile is not behind Home (I6)")
+  yield* site.all[2].running().replication.links.answer("hang", () => Effect.never)
+  silent.add("south")
+  const { isPartial, json } = yield* Effect.delay(profile, 600)
+  assert.deepStrictEqual([isPartial, json[0].id], [true, newest.id], "the local rows replace a silent owner (I21)")
 })
 
 const silentOwner = Effect.fnUntraced(function*(site) {
@@ -129,6 +190,7 @@ it.live("a page asks each owner once, owners answer from memory, and a silent ow
     const site = yield* Site.start
     yield* costsOfPages(site, statements)
     yield* silentOwner(site)
+    yield* costsOfWarmReads(site, statements)
     yield* answersOfOwner(site)
   }).pipe(
     Effect.provideService(

@@ -27,6 +27,19 @@ const sendConfirmed = (bus: Bus["Service"], message: BusMessages.Invalidation): 
 export const postsChanged = (bus: Bus["Service"], ids: ReadonlyArray<PostId>): Effect.Effect<void> =>
   send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: [] })
 
+/** Announces new totals after likes from other datacenters, so that caches can keep the posts. */
+export const likesRose = (
+  bus: Bus["Service"],
+  posts: ReadonlyArray<Pick<Post, "id" | "likes">>,
+  since: number
+): Effect.Effect<void> =>
+  send(bus, {
+    _tag: "PostChanged",
+    postIds: posts.map(({ id }) => String(id)),
+    by: [],
+    likes: { since, counts: posts.map(({ likes }) => likes) }
+  })
+
 /**
  * Announces that the accounts `by` have changed their likes, reposts or votes of these posts. Ends when the bus has the
  * message, so that the response to those accounts cannot overtake it. With `likes`, fronts can keep their copies.

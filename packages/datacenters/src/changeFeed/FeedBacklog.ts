@@ -19,7 +19,7 @@ export interface Backlog {
   /** The stamp of the last round that has sent messages (Stamps.ts), and the number of rounds since. */
   stamp: string
   idleRounds: number
-  readonly posts: Set<PostId>
+  readonly posts: Map<PostId, FeedMessage.ChangedPost[1]>
   readonly accounts: Set<AccountId>
 }
 
@@ -29,7 +29,7 @@ export const make = (): Backlog => ({
   confirmed: 0,
   stamp: "",
   idleRounds: 0,
-  posts: new Set(),
+  posts: new Map(),
   accounts: new Set()
 })
 
@@ -44,11 +44,12 @@ const messagesFor = ({ accounts, posts }: Backlog): number =>
 
 export const isTooLong = (backlog: Backlog): boolean => messagesFor(backlog) > messagesMax
 
-const takeOldest = <A>(pending: Set<A>, count: number): ReadonlyArray<A> => {
-  const taken = [...Iterables.take(pending, count)]
-  for (const one of taken) pending.delete(one)
-  return taken
-}
+/** Combines two changes of a post. Any other change than a rise of its likes makes the receiver load the post. */
+const combined = (earlier: number | undefined, later: number | undefined): number | undefined =>
+  earlier !== undefined && later !== undefined && later >= earlier ? later : undefined
+
+export const addPost = ({ posts }: Backlog, id: PostId, likes: number | undefined): void =>
+  void posts.set(id, posts.has(id) ? combined(posts.get(id), likes) : likes)
 
 /** Sends the backlog, until a message fails. All numbers are taken first, so that 0.11 sees a gap after a failure. */
 export const send = Effect.fnUntraced(function*<E>(
@@ -60,10 +61,14 @@ export const send = Effect.fnUntraced(function*<E>(
   const first = backlog.sequence + 1
   const last = backlog.sequence += messagesFor(backlog)
   for (let sequence = first; sequence <= last; sequence++) {
-    const posts = takeOldest(backlog.posts, FeedMessage.postsMax)
-    const accounts = takeOldest(backlog.accounts, FeedMessage.accountsMax)
+    const posts = [...Iterables.take(backlog.posts, FeedMessage.postsMax)]
+    const accounts = [...Iterables.take(backlog.accounts, FeedMessage.accountsMax)]
+    for (const [id] of posts) backlog.posts.delete(id)
+    for (const id of accounts) backlog.accounts.delete(id)
     const putBack = Effect.sync(() => {
-      for (const id of posts) backlog.posts.add(id)
+      for (const [id, likes] of posts) {
+        backlog.posts.set(id, backlog.posts.has(id) ? combined(likes, backlog.posts.get(id)) : likes)
+      }
       for (const id of accounts) backlog.accounts.add(id)
     })
     const sent = Effect.flatMap(cache.accounts(accounts), (totals) =>
@@ -73,7 +78,7 @@ export const send = Effect.fnUntraced(function*<E>(
         sequence,
         follows: backlog.confirmed,
         hasMore: sequence < last,
-        posts: FeedMessage.encodePosts(posts),
+        ...FeedMessage.encodePosts(posts),
         accounts: totals
       }))
     yield* Effect.onError(sent, () => putBack)

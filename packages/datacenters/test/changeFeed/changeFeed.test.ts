@@ -53,8 +53,8 @@ it("a message that repeats lost changes leaves no gap, and covers once nothing m
 })
 
 it("the largest message fits into a request", () => {
-  const posts = Array.from({ length: FeedMessage.postsMax }, (_, i) => id + BigInt(i))
   const most = 2 ** 31 - 1
+  const posts = Array.from({ length: FeedMessage.postsMax }, (_, i) => [id + BigInt(i), most])
   const totals = { id: 2n ** 63n - 1n, followers: most, following: most, statuses: most, lastStatusAt: Date.now() }
   const message = {
     owner: 63,
@@ -63,9 +63,14 @@ it("the largest message fits into a request", () => {
     sequence: most,
     follows: most,
     hasMore: false,
-    posts: FeedMessage.encodePosts(posts),
+    ...FeedMessage.encodePosts(posts),
     accounts: Array.from({ length: FeedMessage.accountsMax }, () => totals)
   }
   assert.isAtMost(JsonMessage.encode(FeedMessage.Relayed, message).length, questionBytesMax)
-  assert.deepStrictEqual(FeedMessage.decodePosts(message.posts), posts)
+  assert.deepStrictEqual(FeedMessage.decodePosts(message), posts)
+})
+
+it("a message of 0.11 has no totals, so each of its posts counts as changed", () => {
+  const { posts } = FeedMessage.encodePosts([[id, 5]])
+  assert.deepStrictEqual(FeedMessage.decodePosts({ posts }), [[id, undefined]])
 })

@@ -1,6 +1,9 @@
 /** What an owner sends when a limit is reached, or when it may have missed a change. */
 import { assert, it } from "@effect/vitest"
+import { Bus } from "@rookery/bus/Bus"
 import * as BusMemory from "@rookery/bus/memory/BusMemory"
+import * as Limits from "@rookery/domain/Limits"
+import * as Invalidations from "@rookery/entities/Invalidations"
 import { Effect, Queue, Stream } from "effect"
 import { Sharding } from "effect/cluster"
 import * as FeedBacklog from "../../src/changeFeed/FeedBacklog.ts"
@@ -30,13 +33,13 @@ it.effect("the changes of a failed message are sent again, with the totals of th
       const cache = { accounts: (ids) => Effect.succeed(ids.map((id) => ({ id, followers }))) }
       return Effect.exit(FeedBacklog.send(backlog, cache, (message) => {
         const { accounts, follows, hasMore, sequence } = message
-        const posts = FeedMessage.decodePosts(message.posts).length
+        const posts = FeedMessage.decodePosts(message).length
         sent.push([sequence, follows, hasMore, posts, accounts.length, accounts[0]?.followers])
         return sequence === failing ? Effect.fail("down") : Effect.void
       }))
     }
     const { accountsMax, postsMax } = FeedMessage
-    for (let id = 0; id <= postsMax; id++) backlog.posts.add(BigInt(id))
+    for (let id = 0; id <= postsMax; id++) FeedBacklog.addPost(backlog, BigInt(id + 1))
     for (let id = 0; id <= 2 * accountsMax; id++) backlog.accounts.add(BigInt(id))
     yield* round(5, 2)
     yield* round(6)
@@ -49,6 +52,39 @@ it.effect("the changes of a failed message are sent again, with the totals of th
       [6, 5, false, 0, 0, undefined]
     ])
   }))
+
+it.effect("a total of likes is sent only if the post has had no other change, also in a failed message", () =>
+  Effect.gen(function*() {
+    const changes = [[5, 6], [6, 5], [undefined, 6], [5, undefined]]
+    const backlog = FeedBacklog.make()
+    const add = (at) => changes.forEach((totals, id) => FeedBacklog.addPost(backlog, BigInt(id + 1), totals[at]))
+    const sent = []
+    const send = FeedBacklog.send(
+      backlog,
+      { accounts },
+      (message) => Effect.sync(() => sent.push(FeedMessage.decodePosts(message).map(([, likes]) => likes)))
+    )
+    for (const at of [0, 1]) add(at)
+    yield* send
+    add(0)
+    yield* Effect.flip(FeedBacklog.send(backlog, { accounts }, () => Effect.failSync(() => add(1))))
+    yield* send
+    const totals = [6, undefined, undefined, undefined]
+    assert.deepStrictEqual(sent, [totals, totals])
+  }))
+
+it.live("the owner passes on no total that an unlike may have overtaken (I6)", () =>
+  Effect.gen(function*() {
+    const heard = []
+    const listener = { onPost: (_, likes) => heard.push(likes), onUnknown: () => {} }
+    yield* OwnChanges.listen({ datacenters: Fixture.topology(0) }, [listener])
+    yield* Effect.sleep(Limits.clockSkewMillisMax + 100)
+    const [bus, { id }, since] = [yield* Bus, Fixture.post(0), Date.now()]
+    yield* Invalidations.likesRose(bus, [{ id, likes: 5 }], since)
+    yield* Invalidations.postsChanged(bus, [id])
+    yield* Invalidations.likesRose(bus, [{ id, likes: 6 }], since)
+    assert.deepStrictEqual(heard, [5, undefined, undefined])
+  }).pipe(Effect.provide(BusMemory.layer)))
 
 it.live("the feed begins a new epoch after too many changes, and after a process has ended", () =>
   Effect.gen(function*() {

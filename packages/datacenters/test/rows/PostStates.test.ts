@@ -43,7 +43,15 @@ const start = () => {
   assert.strictEqual(read(0, 0), 5)
   const isUnchanged = () => states.isUnchanged(announced.id, performance.now())
   const markChanged = () => states.markChanged(announced.id)
-  return { owner, read, isUnchanged, markChanged, write: (likesHere) => states.afterWrite(postWith(likesHere)).likes }
+  return {
+    owner,
+    read,
+    isUnchanged,
+    markChanged,
+    write: (likesHere) => states.afterWrite(postWith(likesHere)).likes,
+    likedAtOwner: (total) => states.likedAtOwner(announced.id, total),
+    likedHere: (likesHere, since = Date.now() + 1) => states.likedHere(announced.id, likesHere, since)
+  }
 }
 
 it("a like that is taken back is gone at once", () => {
@@ -93,4 +101,32 @@ it("a post counts as changed after a message of the change feed, also one that o
   owner.beforeAnswer = markChanged
   read(6, 0)
   assert.isFalse(isUnchanged())
+})
+
+it("rising likes count once each, whether or not the owner's total has those from here yet", () => {
+  const { isUnchanged, likedAtOwner, likedHere } = start()
+  const shown = [likedHere(1), likedHere(2), likedAtOwner(6), likedAtOwner(9), likedHere(3), likedAtOwner(10)]
+  assert.deepStrictEqual(shown, [6, 7, 7, 9, 10, 10])
+  assert.isTrue(isUnchanged())
+})
+
+it("a total is not used if it may be wrong", () => {
+  const { likedAtOwner, likedHere, write } = start()
+  assert.isUndefined(likedAtOwner(4), "it has fallen")
+  const since = Date.now()
+  assert.strictEqual(likedAtOwner(6), 6)
+  assert.isUndefined(likedHere(1, since), "the owner's total may have this like")
+  write(1)
+  assert.isUndefined(likedAtOwner(8), "the like from here may count twice")
+})
+
+it("a like stays, and so does its end, also if the state is old and the owner reports another change (I6)", () => {
+  const { likedHere, markChanged, owner, read } = start()
+  vi.advanceTimersByTime(100_000)
+  assert.strictEqual(likedHere(1), 6)
+  markChanged()
+  assert.strictEqual(read(101, 1), 6)
+  owner.likes = 6
+  assert.strictEqual(read(110, 1), 6)
+  assert.strictEqual(read(200, 0), 5)
 })

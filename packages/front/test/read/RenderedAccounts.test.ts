@@ -59,7 +59,7 @@ describe("a remote account", () => {
         return Effect.map(cache.all([1]), ([{ json }]) => [JSON.parse(json).followers_count, state.loads])
       }
       const [stored] = yield* followersAndLoadsAt(0)
-      cache.setTotals({ id: 1n, followers: 77, following: 0, statuses: 0, lastStatusAt: null })
+      cache.setTotals({ id: accountOf(1).id, followers: 77, following: 0, statuses: 0, lastStatusAt: null })
       assert.deepStrictEqual(yield* followersAndLoadsAt(300_000), [77, 1])
       state.isCovered = false
       assert.deepStrictEqual(yield* followersAndLoadsAt(300_000), [stored, 2])

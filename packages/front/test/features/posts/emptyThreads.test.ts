@@ -1,6 +1,7 @@
 /** A thread without replies needs no statement, and any first reply ends that. */
 import { assert, it } from "@effect/vitest"
 import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as LeaseStore from "@rookery/store/ids/LeaseStore"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { readLog, wrongEntries } from "@rookery/testkit/caches/Caches"
@@ -140,7 +141,10 @@ it.live("beside another datacenter, posts have the flag unless a process of 0.11
         Effect.map(({ value }) => value)
       )
     const another = sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'west', false, '{}')`
-    const old = sql`UPDATE lease_levels SET level = 7`
+    const old = Effect.andThen(
+      (yield* LeaseStore.make).acquire({ first: 7, last: 7 }, "old runner/1", 60_000, 0),
+      sql`UPDATE lease_levels SET level = 7`
+    )
     assert.isFalse(yield* flagAfter(another))
     assert.isFalse(yield* flagAfter(old))
     assert.isUndefined(yield* flagAfter(another, old))
