@@ -1,9 +1,8 @@
 /** The published figures of growth, and their plot. */
+import type { Data } from "../growth/Growth.ts"
 import * as Growth from "../growth/Report.ts"
 import * as Svg from "../harness/Svg.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
-
-type Data = ReadonlyArray<Growth.Run>
 
 const section = "Growth"
 const counts = [1, 2, 4, 8] as const
@@ -11,7 +10,7 @@ type Count = typeof counts[number]
 const trial = "--people 100 --seconds 1"
 
 const runOf = (data: Data, part: Growth.Part, count: number): Growth.Run =>
-  one(data, (run) => run.part === part && run.count === count)
+  one(data.cold, (run) => run.part === part && run.count === count)
 
 const byCells = <Mix extends Growth.Mix>(label: string, part: Growth.Part, mix: Mix) =>
   Object.fromEntries(counts.map((count): [string, Figure<Data>] => [`${mix}${count}`, {

@@ -9,7 +9,14 @@ import * as Freeze from "./Freeze.ts"
 import * as Layouts from "./Layouts.ts"
 import * as Report from "./Report.ts"
 import * as Visits from "./Visits.ts"
+import * as Warm from "./Warm.ts"
+import * as WarmReport from "./WarmReport.ts"
 import * as Work from "./Work.ts"
+
+export interface Data {
+  readonly cold: ReadonlyArray<Report.Run>
+  readonly warm: ReadonlyArray<Warm.Run>
+}
 
 interface Scenario extends Pick<Report.Run, "part" | "count"> {
   readonly start: Effect.Effect<Layouts.Layout, unknown, Scope.Scope>
@@ -19,8 +26,9 @@ interface Scenario extends Pick<Report.Run, "part" | "count"> {
 /** Eight requests make a visit of 14 s. */
 const pauseMillis = 2_000
 const visitsPerSecond = 2
-/** In the part `warm`, only this many people visit, and the warm-up has four visits for each. */
-const regulars = 60
+/** A smaller data set cannot give everybody enough followees. */
+const peopleMin = 60
+const warmVisitsPerSecond = 10
 const restRetriesMax = 20
 const countMax = 8
 
@@ -40,7 +48,7 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
   // Twice the people make twice the visits.
   const rate = part === "added" ? 2 * visitsPerSecond : visitsPerSecond
   const plan: Visits.Plan = {
-    people: part === "warm" ? people.slice(-regulars) : people,
+    people,
     portOf,
     random,
     visits: Math.ceil(seconds * rate),
@@ -50,11 +58,7 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
   }
 
   yield* say(`${part}, ${count}: visits`)
-  yield* Visits.play({
-    ...plan,
-    pauseMillis: 0,
-    ...part === "warm" && { visits: 4 * regulars, visitsPerSecond: 2 * rate }
-  })
+  yield* Visits.play({ ...plan, pauseMillis: 0 })
   const [, rest] = yield* countWork(Effect.sleep(1_000 * seconds)).pipe(
     Effect.filterOrFail(
       ([, counted]) => !Work.hasBacklog(counted),
@@ -82,34 +86,45 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
   return { part, count, rest, reads, withWrites, idle, freeze } satisfies Report.Run
 }, Effect.scoped)
 
-const scenariosOf = (options: BenchOptions): ReadonlyArray<Scenario> => {
+const run = Effect.fnUntraced(function*(options: BenchOptions) {
+  const { scale, seconds, seed } = options
+  const parts = partsOf(options, [...Report.parts, "warm"])
   const counts = rates(options, "counts", [1, 2, 4, 8]).toSorted((a, b) => a - b)
   if (!counts.every((count) => Number.isInteger(count) && count <= countMax)) {
     throw new RangeError(`--counts must be whole numbers up to ${countMax}`)
   }
-  const people = Math.ceil(options.scale * whole(options, "people", 4_000))
-  if (people < regulars) throw new RangeError(`--people times --scale must be at least ${regulars}`)
-  const small = DataSets.small(people, options.seed)
-  const large = DataSets.large(people, options.seed)
+  const people = Math.ceil(scale * whole(options, "people", 4_000))
+  if (people < peopleMin) throw new RangeError(`--people times --scale must be at least ${peopleMin}`)
+  const small = DataSets.small(people, seed)
+  const large = DataSets.large(people, seed)
   const scenarios: Record<Report.Part, ReadonlyArray<Omit<Scenario, "part">>> = {
     small: counts.map((count) => ({ count, data: small, start: Layouts.cells(count) })),
     large: counts.map((count) => ({ count, data: large, start: Layouts.cells(count) })),
     fronts: counts.filter((count) => count > 1).map((count) => ({ count, data: small, start: Layouts.fronts(count) })),
-    warm: [1, Report.judgedCells].map((count) => ({ count, data: small, start: Layouts.cells(count, true) })),
-    added: [{ count: 2, data: DataSets.withNewcomers(people, options.seed), start: Layouts.cells(2) }]
+    added: [{ count: 2, data: DataSets.withNewcomers(people, seed), start: Layouts.cells(2) }]
   }
-  return partsOf(options, Report.parts).flatMap((part) => scenarios[part].map((scenario) => ({ ...scenario, part })))
-}
+  const chosen = parts.flatMap((part) => part === "warm" ? [] : scenarios[part].map((one) => ({ ...one, part })))
+  const cold = Report.of(yield* Effect.forEach(chosen, (one) => measure(one, options)))
+  const plan = { people, seconds, seed, visitsPerSecond: whole(options, "visits", warmVisitsPerSecond) }
+  const warm = yield* Effect.forEach(parts.includes("warm") ? counts : [], (count) => Warm.measure(count, plan))
+  return {
+    tables: [...cold.tables, ...WarmReport.tables(warm)],
+    charts: cold.charts,
+    goals: [...cold.goals, ...WarmReport.goals(warm)],
+    data: { cold: cold.data, warm } satisfies Data
+  }
+})
 
 export const growth: Bench = {
   name: "growth",
-  about: "statements and buffers of a request, in all and in the busiest database, with more fronts or cells",
+  about: "the work of a request, a post and an idle second, with more fronts or cells",
   options: {
     counts: "numbers of cells or fronts, separated by commas (1,2,4,8)",
-    idle: "seconds of idle periods after the visits, separated by commas, for the cost of repair (none)",
+    idle: "seconds of idle periods after the visits with cold caches, separated by commas (none)",
     people: "people who visit (4000)",
-    parts: "small, large: cells, with either data set; fronts; warm: regular visitors, and cells with Redis; " +
-      "added: as many newcomers in a second cell (all)"
+    visits: `visits per second in the part warm (${warmVisitsPerSecond})`,
+    parts: "small, large: cells with cold caches, with either data set; fronts; added: as many newcomers in a second " +
+      "cell; warm: all work of cells with warm caches (all)"
   },
-  run: (options) => Effect.map(Effect.forEach(scenariosOf(options), (one) => measure(one, options)), Report.of)
+  run
 }

@@ -7,7 +7,6 @@ import { namesOf } from "@rookery/cluster/local/LocalDatacenters"
 import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import * as StateFile from "@rookery/cluster/local/StateFile"
 import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
-import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import { Effect, Scope } from "effect"
 import { join } from "node:path"
 import * as Program from "../../cluster/Program.ts"
@@ -25,6 +24,10 @@ export interface RunningCell extends Cell {
 export interface Layout {
   readonly postgresUrl: string
   readonly cells: ReadonlyArray<RunningCell>
+}
+
+export interface Site extends Layout {
+  readonly postgresPid: number
 }
 
 const postgresSettings = {
@@ -78,16 +81,12 @@ const linkCells = Effect.fnUntraced(function*(folder: string, ports: ReadonlyArr
 })
 
 /** Each cell is one `rookery start`. A single cell is a server without a topology. */
-export const cells = Effect.fnUntraced(function*(count: number, hasRedis = false) {
+export const cells = Effect.fnUntraced(function*(count: number) {
   const folder = yield* temporaryFolder
   const names = namesOf(count)
   const postgres = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: postgresSettings })
   const ports = yield* Effect.replicateEffect(findFreePort, count)
   const links = count === 1 ? [] : yield* linkCells(folder, ports)
-  const redis = yield* Effect.forEach(
-    hasRedis ? names : [],
-    (name) => RedisServer.start({ folder: join(folder, name, "redis") })
-  )
   const processScope = yield* Scope.fork(yield* Effect.scope, "parallel")
   const start = Effect.fnUntraced(function*(name: string, i: number) {
     yield* query(postgres.url, `CREATE DATABASE ${name}`)
@@ -98,7 +97,6 @@ export const cells = Effect.fnUntraced(function*(count: number, hasRedis = false
       ...links[i],
       DATA_DIR: join(folder, name),
       DATABASE_URL: databaseUrl,
-      REDIS_URL: redis[i]?.url,
       PUBLIC_URL: `http://127.0.0.1:${ports[0]}`,
       PORT: `${port}`,
       OPS_PORT: `${yield* findFreePort}`
@@ -111,5 +109,6 @@ export const cells = Effect.fnUntraced(function*(count: number, hasRedis = false
     isReady = true
     return { database: name, sql: yield* connect(databaseUrl), port, frontPorts: [port], processes: [server] }
   })
-  return { postgresUrl: postgres.url, cells: yield* Effect.forEach(names, start, { concurrency: 2 }) } satisfies Layout
+  const started = yield* Effect.forEach(names, start, { concurrency: 2 })
+  return { postgresUrl: postgres.url, postgresPid: postgres.pid, cells: started } satisfies Site
 })

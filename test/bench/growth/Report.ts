@@ -5,7 +5,8 @@ import { format, type Table } from "../harness/Table.ts"
 import type { Freeze } from "./Freeze.ts"
 import * as Work from "./Work.ts"
 
-export const parts = ["small", "large", "fronts", "warm", "added"] as const
+/** The parts with cold caches. */
+export const parts = ["small", "large", "fronts", "added"] as const
 export type Part = typeof parts[number]
 
 /** The number of cells that most goals are about. */
@@ -88,7 +89,7 @@ const idleTable = (runs: ReadonlyArray<Run>): Table => ({
   )
 })
 
-const atMost = (what: string, measured: number, limit: number): Goal => ({
+export const atMost = (what: string, measured: number, limit: number): Goal => ({
   what,
   goal: `≤ ${format(limit)}`,
   measured: format(measured),
@@ -155,7 +156,7 @@ export const chartOf = (counts: ReadonlyArray<number>, buffersOf: (mix: Mix, cou
 export const of = (runs: ReadonlyArray<Run>): Report<ReadonlyArray<Run>> => {
   const small = new Map(runs.filter(({ part }) => part === "small").map((run) => [run.count, run]))
   return {
-    tables: [
+    tables: runs.length === 0 ? [] : [
       costTable(runs, "reads"),
       costTable(runs, "withWrites"),
       restTable(runs),

@@ -24,7 +24,7 @@ export interface Counted {
   readonly heaviest: ReadonlyArray<Work & { readonly query: string }>
 }
 
-const hasAnyOf = (texts: ReadonlyArray<string>) => ({ query }: Row): boolean =>
+const hasAnyOf = (texts: ReadonlyArray<string>) => ({ query }: Pick<Row, "query">): boolean =>
   texts.some((text) => query.includes(text))
 
 /** The comparisons of `postgres/Repair.ts` with their setting, and the check in `gossip/ScanStore.ts`. */
@@ -32,6 +32,8 @@ const isRepair = hasAnyOf(["AS looked, count(*)", ") found WHERE asked", "enable
 
 /** The copy of counters in `rows/AccountRanks.ts` runs every five minutes, and so would fall into only some measurements. */
 const isRare = hasAnyOf(["followers_elsewhere = c.followers", "AND remote AND NOT gone ORDER BY id"])
+
+const isUsual = (row: Pick<Row, "query">): boolean => !isRepair(row) && !isRare(row)
 
 const heaviestMax = 30
 
@@ -63,10 +65,10 @@ export const counter = Effect.fnUntraced(function*(postgresUrl: string, database
       SELECT datname::text AS database, query, calls::float8 AS statements,
         (shared_blks_hit + shared_blks_read)::float8 AS buffers
       FROM pg_stat_statements JOIN pg_database d ON d.oid = dbid WHERE datname <> current_database()`
-    const others = rows.filter((row) => !isRepair(row) && !isRare(row))
+    const others = rows.filter(isUsual)
     const work = databases.map((name) => sum(others.filter(({ database }) => database === name)))
     const repair = sum(rows.filter(isRepair))
-    const counted: Counted = { seconds, work, repair, all: sum(rows), heaviest: heaviestIn(others) }
+    const counted: Counted = { seconds, work, repair, all: sum(rows), heaviest: heaviestIn(rows) }
     return [result, counted] as const
   })
 })
@@ -77,7 +79,7 @@ const periodicMax: Work = { statements: 40, buffers: 500 }
 /** Whether a job still works off the loaded data. Subtracting that work from later requests would falsify their cost. */
 export const hasBacklog = ({ heaviest, seconds, work }: Counted): boolean => {
   const limit = scaled(periodicMax, seconds * work.length)
-  return heaviest.some(({ buffers, statements }) => statements > limit.statements || buffers > limit.buffers)
+  return heaviest.some((row) => isUsual(row) && (row.statements > limit.statements || row.buffers > limit.buffers))
 }
 
 /** The work of one request in each database, less the work that the database does at rest. */
