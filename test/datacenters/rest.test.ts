@@ -12,7 +12,8 @@ import * as People from "./People.ts"
 
 /** Four of them read the change log, one for each front. */
 const statementsPerSecondMax = 20
-const requestsPerSecondMax = 12
+/** Eight of them are probes. */
+const requestsPerSecondMax = 18
 
 /** Counts by the rounds of the check for work, since a slow machine slows all loops alike. */
 const costOfRest = Effect.fnUntraced(function*(seen) {

@@ -6,8 +6,8 @@ import { isAmong } from "@rookery/store/posts/RecentPosts"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Positions } from "../messages/Positions.ts"
+import * as HeldNotifications from "../notifications/HeldNotifications.ts"
 import { begin } from "../postgres/Apply.ts"
-import * as HeldNotifications from "../postgres/HeldNotifications.ts"
 
 export interface Waiting {
   readonly id: bigint

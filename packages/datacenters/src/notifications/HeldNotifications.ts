@@ -8,7 +8,7 @@ import { int8s, type Sql } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Positions } from "../messages/Positions.ts"
-import * as LocalNotifications from "./LocalNotifications.ts"
+import * as LocalNotifications from "../notifications/LocalNotifications.ts"
 
 /** What may notify people here, as `LocalNotifications.ts` takes it. */
 export interface Causes {

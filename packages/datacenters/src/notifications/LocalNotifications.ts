@@ -20,7 +20,7 @@ import { notifyNamedPeople } from "@rookery/store/posts/PublishSteps"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import type { ClaimedNotifications } from "../gossip/GossipTypes.ts"
-import type { AppliedRelations } from "./ApplyEdges.ts"
+import type { AppliedRelations } from "../postgres/ApplyEdges.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
