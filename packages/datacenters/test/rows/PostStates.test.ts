@@ -130,3 +130,19 @@ it("a like stays, and so does its end, also if the state is old and the owner re
   assert.strictEqual(read(110, 1), 6)
   assert.strictEqual(read(200, 0), 5)
 })
+
+it("a like stays while replication lags (I6)", () => {
+  const { likedHere, markChanged, read } = start()
+  assert.strictEqual(likedHere(1), 6)
+  markChanged()
+  assert.strictEqual(read(5, 1), 6)
+})
+
+it("a like that the owner has confirmed does not hold back later changes", () => {
+  const { likedAtOwner, likedHere, markChanged, owner, read } = start()
+  likedHere(1)
+  likedAtOwner(6)
+  owner.likes = 4
+  markChanged()
+  assert.strictEqual(read(5, 1), 4)
+})
