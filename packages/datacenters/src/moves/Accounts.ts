@@ -87,7 +87,7 @@ export const open = Step.make(
   MoveRequests.open,
   Effect.fnUntraced(function*({ invalidations, sql }, move) {
     if ((yield* Step.lockArrival(sql, move)).isOpen) return {}
-    yield* setSuspended(sql, move, move.isSuspended)
+    yield* setSuspended(sql, move, move.isSuspended === true)
     yield* sql`UPDATE account_moves SET finished = true, received = '' WHERE former = ${move.former}`
     invalidations.push(Step.accountsChanged(move), Step.relationsChanged([move.successor]))
     return {}

@@ -37,7 +37,7 @@ export const references = kind(
 )
 
 /** `isSuspended` is true if the staff has suspended the person. */
-export const open = kind("move-open", { ...move, isSuspended: Schema.Boolean }, {})
+export const open = kind("move-open", { ...move, isSuspended: Schema.optionalKey(Schema.Boolean) }, {})
 
 /** Accept follows in advance: those of the successor by `people`, and those of `people` by the successor. */
 export const acceptFollowers = kind("move-accept-followers", { ...move, people: pageOf(Account) }, {})
