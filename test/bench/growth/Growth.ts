@@ -28,7 +28,7 @@ const pauseMillis = 2_000
 const visitsPerSecond = 2
 /** A smaller data set cannot give everybody enough followees. */
 const peopleMin = 60
-const warmVisitsPerSecond = 10
+const warmVisitsPerSecond = 9
 const restRetriesMax = 20
 const countMax = 8
 
