@@ -22,7 +22,7 @@ const frozenProbes = 2
 
 const reasons = { absent: "no link or no process", failing: "errors", silent: "no answer" }
 
-/** `absent` is no warning, since it is normal while a site starts, and a cut link has an alert. */
+/** `absent` is no warning, since it is normal during a restart, and a cut link has an alert. */
 const logVerdict = (verdict: Verdict): Effect.Effect<void> => {
   if (verdict === "up") return Effect.logInfo("another datacenter is available again")
   const log = verdict === "absent" ? Effect.logInfo : Effect.logWarning
@@ -34,6 +34,9 @@ export const makeState = (datacenter: string, role: Role) => {
   const [probeDue, outage] = [Latch.makeUnsafe(false), Latch.makeUnsafe(false)]
   let verdict: Verdict = "up"
   let silentProbes = 0
+  /** A datacenter that is absent before its first answer is still starting. Neither that nor its arrival is logged. */
+  let hasAnswered = false
+  let isLoggedUnavailable = false
   const refuse = Effect.suspend(() => {
     breaker.refuse()
     linkRequests.at(datacenter, "down").value++
@@ -53,12 +56,18 @@ export const makeState = (datacenter: string, role: Role) => {
     hasOutage: breaker.isOpen,
     isFrozen: (): boolean => silentProbes >= frozenProbes,
     record,
+    noteAnswer: (): void => void (hasAnswered = true),
     /** Records the verdict of a probe, and logs a change. During an outage, only its end is logged. */
     report: (next: Verdict): Effect.Effect<void> =>
       Effect.suspend(() => {
-        const isChange = next !== verdict && (next === "up" || !breaker.isOpen())
+        const isLogged = next === "up"
+          ? isLoggedUnavailable
+          : next !== verdict && !breaker.isOpen() && (hasAnswered || next !== "absent")
         record(next)
-        return isChange ? Effect.annotateLogs(logVerdict(next), { datacenter, role }) : Effect.void
+        hasAnswered ||= next === "up"
+        if (!isLogged) return Effect.void
+        isLoggedUnavailable = next !== "up"
+        return Effect.annotateLogs(logVerdict(next), { datacenter, role })
       }),
     /** Sends nothing during an outage. The start of an outage also ends the reads that are waiting. */
     read: <A>(request: Effect.Effect<A, AskError>): Effect.Effect<A, AskError> =>

@@ -19,11 +19,10 @@ const [west, south] = [1, 2]
 const [page, profile, write] = [runnerRead("page", {}, {}), frontRead("profile", {}, {}), kind("write", {}, {})]
 const [runnersProbe, frontsProbe] = ["followees", "address"]
 const ofFronts = new Set([frontsProbe, "profile"])
-const lateMillis = 2_000
 
 /** `fault` says what `west` does with a kind of request: "timeout", "refuse", "nobody", "late", or undefined. */
 const start = Effect.fnUntraced(function*(fault = () => undefined) {
-  const cell = { fault, sent: [] }
+  const cell = { fault, lateMillis: 2_000, sent: [] }
   const answer = new TextEncoder().encode(JSON.stringify({ accounts: [], known: false }))
   const links = {
     state: () => ({ connected: true }),
@@ -35,8 +34,8 @@ const start = Effect.fnUntraced(function*(fault = () => undefined) {
       if (reason === "timeout") yield* Effect.sleep(millis)
       if (reason === undefined) return answer
       if (reason === "late") {
-        yield* Effect.sleep(Math.min(millis, lateMillis))
-        return millis > lateMillis ? answer : yield* new LinkDown({ datacenter, reason: "timeout" })
+        yield* Effect.sleep(Math.min(millis, cell.lateMillis))
+        return millis > cell.lateMillis ? answer : yield* new LinkDown({ datacenter, reason: "timeout" })
       }
       return yield* reason === "refuse" ? new AskRefused({ datacenter, reason }) : new LinkDown({ datacenter, reason })
     })
@@ -80,7 +79,7 @@ it.effect("runners and fronts have separate outages, which show without any read
     assert.deepStrictEqual(yield* Effect.all([cell.outcome(page), cell.outcome(profile)]), ["ok", "down"])
   }))
 
-it.effect("the start and the end of an outage are logged once for each role, and a stop logs nothing", () => {
+it.effect("an outage's start and end are logged once for each role, but no start or stop of a process", () => {
   const lines = []
   const logger = Logger.make(({ fiber, logLevel, message }) => {
     const { datacenter, reason = "-", role } = fiber.getRef(References.CurrentLogAnnotations)
@@ -88,7 +87,7 @@ it.effect("the start and the end of an outage are logged once for each role, and
   })
   return Effect.gen(function*() {
     yield* Effect.scoped(Effect.gen(function*() {
-      const cell = yield* start()
+      const cell = yield* start(() => "nobody")
       const linesAfter = (fault) => {
         cell.fault = fault
         return Effect.map(TestClock.adjust(15_000), () => lines.splice(0))
@@ -121,6 +120,17 @@ it.effect("a slow or refused query disables nothing, and causes few probes", () 
     assert.sameMembers([...new Set(outcomes.flat())], ["timeout", "refuse"])
     assert.isAtMost(cell.count(runnersProbe), 20)
   }))
+
+it.effect.each([400, 900, 1_400, 3_000])(
+  "a datacenter that answers after %i ms gets at most 100 probes of a role in a minute",
+  (lateMillis) =>
+    Effect.gen(function*() {
+      const cell = yield* start((name) => name === "page" || name === "profile" ? "timeout" : "late")
+      cell.lateMillis = lateMillis
+      yield* during(60, Effect.all([cell.outcome(page), cell.outcome(profile)], { concurrency: 2 }))
+      assert.isAtMost(Math.max(cell.count(runnersProbe), cell.count(frontsProbe)), 100)
+    })
+)
 
 it.effect("one frozen front of two disables nothing, even if it gets ten requests in a row", () =>
   Effect.gen(function*() {
