@@ -7,7 +7,7 @@ import * as Disk from "@rookery/observe/Disk"
 import * as Logs from "@rookery/observe/Logs"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { ServerUnsuitable } from "@rookery/store/db/ServerChecks"
-import { Data, Effect, Result, Schedule } from "effect"
+import { Data, Effect, Exit, Result, Schedule, Scope } from "effect"
 
 /** A server did not answer in time, or answered with an error. The reason says which. */
 export class DependencyError extends Data.TaggedError("DependencyError")<{
@@ -58,15 +58,13 @@ export const whatToDo = (reason: string, name: string, setting: string): string 
   return `start ${name}, or correct ${setting}`
 }
 
-export interface Dependency<R, E = unknown> {
+export interface Dependency {
   /** "Postgres" */
   readonly name: string
   /** Name of the setting with its address. */
   readonly setting: string
   /** May contain a password, so only host and port are ever shown. */
   readonly url: string
-  /** Fails while the server does not answer. `awaitDependency` limits the time of each attempt. */
-  readonly probe: Effect.Effect<unknown, E, R>
   readonly retryPolicy: RetryPolicy
 }
 
@@ -78,7 +76,10 @@ export interface RetryPolicy {
 const ATTEMPT_LIMIT_MS = 3000
 
 /** Succeeds with the first answer. Fails with `DependencyError` after the last attempt. */
-export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<void, DependencyError, R> => {
+const withAttempts = <A, E, R>(
+  dependency: Dependency,
+  once: Effect.Effect<A, E, R>
+): Effect.Effect<A, DependencyError, R> => {
   const { name, retryPolicy, setting } = dependency
   const address = addressOf(dependency.url)
   let attempt = 0
@@ -89,8 +90,7 @@ export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<voi
       attempt: `${++attempt} of ${retryPolicy.attemptsMax}`,
       reason: reasonOf(cause)
     }))
-  return dependency.probe.pipe(
-    Effect.timeout(ATTEMPT_LIMIT_MS),
+  return once.pipe(
     Effect.tapError(say),
     Effect.retry({ times: retryPolicy.attemptsMax - 1, schedule: Schedule.spaced(retryPolicy.pauseMillis) }),
     Effect.mapError((cause) => {
@@ -98,10 +98,31 @@ export const awaitDependency = <R>(dependency: Dependency<R>): Effect.Effect<voi
         ? { reason: cause.problem, advice: cause.advice }
         : { reason: reasonOf(cause) }
       return new DependencyError({ name, setting, address, attempts: retryPolicy.attemptsMax, ...found })
-    }),
-    Effect.asVoid
+    })
   )
 }
+
+/** Repeats a probe, which is one short request and fails while the server does not answer. */
+export const awaitDependency = <E, R>(
+  dependency: Dependency & { readonly probe: Effect.Effect<unknown, E, R> }
+): Effect.Effect<void, DependencyError, R> =>
+  Effect.asVoid(withAttempts(dependency, Effect.timeout(dependency.probe, ATTEMPT_LIMIT_MS)))
+
+/**
+ * Repeats `open`, and keeps what it has opened until the scope closes. Each of its steps needs a time limit. The whole
+ * has none, since a busy machine might exceed it in every attempt.
+ */
+export const openDependency = <A, E>(
+  dependency: Dependency,
+  open: Effect.Effect<A, E, Scope.Scope>
+): Effect.Effect<A, DependencyError, Scope.Scope> =>
+  withAttempts(
+    dependency,
+    Effect.flatMap(
+      Effect.flatMap(Effect.scope, Scope.fork),
+      (scope) => Effect.onError(Scope.provide(open, scope), (cause) => Scope.close(scope, Exit.failCause(cause)))
+    )
+  )
 
 /** Host and port of a server's URL, or of all servers that it names. */
 export const addressOf = (url: string): string => {

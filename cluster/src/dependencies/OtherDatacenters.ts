@@ -20,7 +20,7 @@ import { Context, Effect, Layer, Redacted, Scope, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
 import * as MemberExits from "../sharding/MemberExits.ts"
-import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
+import { openDependency, type RetryPolicy } from "./AwaitDependency.ts"
 import { PREFIX } from "./Prefix.ts"
 import * as TopologyWatch from "./TopologyWatch.ts"
 
@@ -50,14 +50,9 @@ export const link = (configuration: Configuration, processName: string, retryPol
       tls: links.credentials.tls,
       stream: { replicas: configuration.natsStreamReplicas }
     })
-    yield* awaitDependency({
-      name: "NATS (links)",
-      setting: "LINK_CREDENTIALS and nats.url of TOPOLOGY",
-      url: links.natsUrl,
-      probe: Effect.scoped(connect),
-      retryPolicy
-    })
-    const linked: TopologyWatch.Growing = { datacenters, ...yield* connect }
+    const setting = "LINK_CREDENTIALS and nats.url of TOPOLOGY"
+    const server = { name: "NATS (links)", setting, url: links.natsUrl, retryPolicy }
+    const linked: TopologyWatch.Growing = { datacenters, ...yield* openDependency(server, connect) }
     return linked
   })
 
