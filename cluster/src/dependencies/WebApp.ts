@@ -4,7 +4,7 @@ import type { WebApp } from "@rookery/front/features/pages/WebApp"
 import * as Logs from "@rookery/observe/Logs"
 import { ensureBuilt } from "@rookery/web/Build"
 import * as Web from "@rookery/web/Web"
-import { Context, Effect } from "effect"
+import { Context, Effect, Semaphore } from "effect"
 import { packaged } from "../programs/Packaged.ts"
 
 /** An app that is served instead of the build. `npm run dev` sets one. */
@@ -12,12 +12,23 @@ export const Replacement = Context.Reference<WebApp | undefined>("@rookery/clust
   defaultValue: () => undefined
 })
 
-const loadBuild = Effect.gen(function*() {
+/** Returns the folder of the build. A second caller waits for the first, and finds its result. */
+const build = Effect.gen(function*() {
   const run = Effect.runForkWith(yield* Effect.context<never>())
   const onBuild = () => void run(Effect.logInfo(Logs.names.webAppBuilding))
-  const folder = packaged?.webApp ?? (yield* Effect.tryPromise(() => ensureBuilt(onBuild)))
-  return yield* Effect.tryPromise(() => Web.load(folder))
-}).pipe(Effect.catchCause((cause) => Effect.as(Effect.logError(Logs.names.webAppMissing, cause), undefined)))
+  return packaged?.webApp ?? (yield* Effect.tryPromise(() => ensureBuilt(onBuild)))
+}).pipe(Semaphore.makeUnsafe(1).withPermits(1))
+
+/**
+ * For a process that starts fronts. Otherwise each front would build the app, within the time that it has to become
+ * ready. The fronts report a build that fails.
+ */
+export const buildForFronts: Effect.Effect<void> = Effect.ignore(build)
+
+const loadBuild = build.pipe(
+  Effect.flatMap((folder) => Effect.tryPromise(() => Web.load(folder))),
+  Effect.catchCause((cause) => Effect.as(Effect.logError(Logs.names.webAppMissing, cause), undefined))
+)
 
 /**
  * Returns undefined if the settings turn the app off, or if it cannot be built. The API works without it, so that is

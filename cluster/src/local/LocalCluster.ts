@@ -7,6 +7,7 @@
 import { Effect, Exit, Scope } from "effect"
 import { resolve } from "node:path"
 import * as ProcessName from "../dependencies/ProcessName.ts"
+import * as WebApp from "../dependencies/WebApp.ts"
 import { packaged } from "../programs/Packaged.ts"
 import * as LocalServers from "../servers/LocalServers.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
@@ -72,11 +73,13 @@ export interface LocalCluster extends ServerUrls {
   readonly members: () => ReadonlyArray<Member>
 }
 
+const sources = resolve(import.meta.dirname, "../rookery.ts")
+
 /** `npm test` sets `ROOKERY_PROGRAM` to a bundle of this version, which starts faster than the sources. */
 const programOf = ({ checkout }: Options): string => {
   if (checkout !== undefined) return resolve(checkout, "cluster/src/rookery.ts")
   if (packaged !== undefined) return process.argv[1]!
-  return process.env["ROOKERY_PROGRAM"] ?? resolve(import.meta.dirname, "../rookery.ts")
+  return process.env["ROOKERY_PROGRAM"] ?? sources
 }
 
 /**
@@ -134,6 +137,8 @@ const urlsOf = (servers: LocalServers.LocalServers): ServerUrls => ({
 })
 
 const startMember = Effect.fnUntraced(function*(state: State, kind: Kind, start: StartOptions) {
+  const { WEB_APP } = { ...process.env, ...state.env, ...start.env }
+  if (kind === "front" && WEB_APP !== "false" && programOf(state.options) === sources) yield* WebApp.buildForFronts
   const identity: MemberIdentity = {
     kind,
     number: ++state.counts[kind],

@@ -12,6 +12,7 @@ import { join } from "node:path"
 import { isatty } from "node:tty"
 import { AdminError } from "../admin/AdminError.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
+import * as WebApp from "../dependencies/WebApp.ts"
 import * as Derive from "../programs/Derive.ts"
 import { CannotListen } from "../programs/ListenError.ts"
 import { announceReady } from "../programs/Main.ts"
@@ -92,6 +93,7 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
   // Makes the file of the secret, so that the fronts do not each make their own.
   const { publicUrl, pushTokenSecret = Effect.void } = ServerDefaults.front(configuration, "")
   yield* pushTokenSecret
+  if (configuration.webApp) yield* WebApp.buildForFronts
 
   const isPretty = Logs.isPretty({ format: given.logFormat, level: given.logLevel, isTerminal: isatty(1) })
   const env = {
