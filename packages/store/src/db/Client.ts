@@ -96,7 +96,7 @@ const makePool = (options: PooledClient.Options) => Effect.map(PooledClient.make
 
 const poolOn = (primary: Primary.Primary, maxConnections: number) =>
   makePool({
-    open: primary.open,
+    open: primary.openInTurn,
     maxConnections,
     isSynchronous: () => primary.isSynchronous,
     commitMillisMax: Limits.transactionMillisMax,

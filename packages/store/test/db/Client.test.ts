@@ -1,8 +1,12 @@
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
 import * as Metrics from "@rookery/observe/Metrics"
-import { Cause, Effect, Exit, Fiber } from "effect"
+import { Cause, Effect, Exit, Fiber, Redacted } from "effect"
 import { SqlClient, SqlError } from "effect/sql"
+import { once } from "node:events"
+import { connect, createServer } from "node:net"
+import { inject } from "vitest"
+import * as Client from "../../src/db/Client.ts"
 import { operation } from "../../src/db/Statement.ts"
 import { StoreError } from "../../src/StoreError.ts"
 import { layer } from "../Database.ts"
@@ -67,3 +71,42 @@ it.live("reads values as text on the connection of the caller's transaction", ()
     const inside = yield* sql.withTransaction(Effect.andThen(sql`SET LOCAL work_mem = 77`, read))
     assert.deepStrictEqual([inside.values, (yield* read).values], [[["t"]], [["f"]]])
   }).pipe(Effect.provide(layer)))
+
+/** Passes the first `served` connections on to Postgres, and never answers the others. */
+const busyServer = Effect.fnUntraced(function*(served) {
+  const url = new URL(inject("postgresUrl"))
+  const target = { host: url.hostname, port: Number(url.port) }
+  const seen = { connections: 0 }
+  const server = createServer((socket) => {
+    socket.on("error", () => socket.destroy())
+    if (++seen.connections > served) socket.resume()
+    else socket.pipe(connect(target).on("error", () => socket.destroy())).pipe(socket)
+  }).listen(0, "127.0.0.1")
+  yield* Effect.addFinalizer(() => Effect.sync(() => server.close()))
+  yield* Effect.promise(() => once(server, "listening"))
+  url.host = `127.0.0.1:${server.address().port}`
+  url.searchParams.set("connect_timeout", "2")
+  return { seen, layer: Client.layer({ url: Redacted.make(url.href), maxConnections: 10, applicationName: "test" }) }
+})
+
+describe.concurrent("when new connections time out", () => {
+  it.live("statements wait for an open one, and the pool tries only two at a time", () =>
+    Effect.gen(function*() {
+      const { layer, seen } = yield* busyServer(1)
+      yield* Effect.provide(
+        SqlClient.SqlClient.use((sql) =>
+          Effect.andThen(sql`SELECT 1`, Effect.replicateEffect(sql`SELECT FROM pg_sleep(0.3)`, 10, { concurrency: 10 }))
+        ),
+        layer
+      )
+      // Two attempts for each timeout of 2 s, with room for a slow machine.
+      assert.isAtMost(seen.connections, 1 + 2 * 4)
+    }))
+
+  it.live("a statement fails after one attempt if the server answers on no connection", () =>
+    Effect.gen(function*() {
+      const { layer, seen } = yield* busyServer(0)
+      const error = yield* Effect.flip(Effect.provide(SqlClient.SqlClient.use((sql) => sql`SELECT 1`), layer))
+      assert.deepStrictEqual([error.reason.cause.message, seen.connections], ["Connection timed out", 1])
+    }))
+})

@@ -18,6 +18,11 @@ const defaultConnectSeconds = 5
  */
 const headStartMillis = 250
 
+const timedOut = "Connection timed out"
+
+/** Whether a host has exceeded `connect_timeout`. */
+export const hasTimedOut = (error: SqlError.SqlError): boolean => reasonOf(error).includes(timedOut)
+
 /** Why a server is not what `target` asks for. Undefined if it is. */
 export const objection = (target: Target, { isReadOnly, isStandby }: Session.ServerState): string | undefined => {
   if (isStandby && (target === "primary" || target === "read-write")) return "the server is a read-only standby"
@@ -91,7 +96,7 @@ const openHost = (options: Session.Options, target: Target, host: Host, { onObje
     Effect.flatMap((endpoints) => firstOf(endpoints, ({ address }) => address, open)),
     Effect.timeoutOrElse({
       duration: seconds > 0 ? seconds * 1_000 : Infinity,
-      orElse: () => Effect.fail(Session.connectionError("Connection timed out"))
+      orElse: () => Effect.fail(Session.connectionError(timedOut))
     })
   )
 }

@@ -4,7 +4,7 @@
  * that their server has become read-only.
  */
 import type { Host } from "@rookery/domain/servers/PostgresUrl"
-import { Deferred, Effect, Latch, type Scope } from "effect"
+import { Deferred, Effect, Latch, type Scope, Semaphore } from "effect"
 import type { SqlError } from "effect/sql"
 import * as Hosts from "./Hosts.ts"
 import type * as Session from "./Session.ts"
@@ -12,6 +12,8 @@ import type * as Session from "./Session.ts"
 export interface Primary {
   /** Opens a session on the server that takes writes now. */
   readonly open: Effect.Effect<Session.Session, SqlError.SqlError, Scope.Scope>
+  /** Like `open`, for a pool that grows. It spares a busy server, whose open sessions meanwhile serve the callers. */
+  readonly openInTurn: Primary["open"]
   /** Closes sessions, and starts anew those that are still connecting. */
   readonly drop: (reason: string, which?: (session: Session.Session) => boolean) => void
   /** Whether commits wait for standbys, by the latest answer. */
@@ -22,6 +24,11 @@ export interface Primary {
   readonly gate: Latch.Latch
   isWatched: boolean
 }
+
+/** A new session costs far more than a statement. Many at once on a busy machine would all time out together. */
+const opensAtOnce = 2
+/** Further attempts after a timeout, as long as the server answers on other sessions. */
+const retriesWhileBusy = 5
 
 export const make = (options: Session.Options): Primary => {
   const sessions = new Set<Session.Session>()
@@ -80,8 +87,17 @@ export const make = (options: Session.Options): Primary => {
     return Effect.catch(Hosts.closedOnFailure(attempt), (error) => error === undefined ? open : Effect.fail(error))
   })
 
+  const openWhileBusy = (retries: number): Primary["open"] =>
+    Effect.suspend(() => {
+      const began = performance.now()
+      const isBusy = (error: SqlError.SqlError): boolean =>
+        Hosts.hasTimedOut(error) && [...sessions].some((session) => session.heardAt() > began)
+      return retries === 0 ? open : Effect.catchIf(open, isBusy, () => openWhileBusy(retries - 1))
+    })
+
   const primary: Primary = {
     open,
+    openInTurn: Semaphore.makeUnsafe(opensAtOnce).withPermits(1)(openWhileBusy(retriesWhileBusy)),
     drop,
     isSynchronous: false,
     doubt: Latch.makeUnsafe(false),
