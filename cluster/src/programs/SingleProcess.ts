@@ -5,6 +5,7 @@
 import type { Configuration } from "@rookery/config/Load"
 import * as Entities from "@rookery/entities/Entities"
 import type { FrontSettings } from "@rookery/front/Settings"
+import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
 import { ConnectAll, LikeAll, PublishAll, Publisher } from "@rookery/protocol/Publisher"
 import { ReadMemory, TimelineShard } from "@rookery/protocol/TimelineShard"
@@ -12,7 +13,7 @@ import { refuseNewerSchema } from "@rookery/store/db/Migrate"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { SearchStore } from "@rookery/store/search/SearchStore"
 import type { TrendStore } from "@rookery/store/trends/TrendStore"
-import { Context, Effect, Layer, Stream } from "effect"
+import { Context, Effect, Latch, Layer, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { join } from "node:path"
 import type { AdminError } from "../admin/AdminError.ts"
@@ -116,26 +117,22 @@ export const serve = (
         Effect.provideService(SqlClient.SqlClient, Context.get(infrastructure, SqlClient.SqlClient))
       )
     const replication = yield* Effect.provideContext(others.replication, infrastructure)
+    // Dozens of first rounds would fill the pool, and on a busy machine a statement of the start would time out.
+    const started = Latch.makeUnsafe()
     const actors = yield* Layer.build(
       Layer.mergeAll(
         Layer.provide(
           Entities.layer(derive.entities(configuration), replication, OverloadLevel.forRunner()),
           TracedActors.layer
         ),
-        Housekeeping.layer(configuration, replication.dropCopies),
-        MediaHousekeeping.layer,
         ClockWatch.layer,
-        SecretsJob.layer,
-        Archive.layer(configuration),
         variant === undefined ? BackupJob.layer(configuration, postgresUrl) : Layer.empty,
-        OnlineChanges.layer,
         GraphJob.layer(configuration),
-        SearchAndTrends.layer(configuration, others.refreshTrends),
         AdminInvalidations.layerListener
       ).pipe(
         Layer.provide(Layer.succeedContext(infrastructure))
       )
-    )
+    ).pipe(Effect.provideService(Jobs.AwaitStart, started.await))
     const derived = { ...ServerDefaults.front(configuration, "one"), ...variant?.front }
     const front = CacheSizes.withDefault(derived, configuration, 1)
     const web = yield* WebApp.load(configuration)
@@ -157,6 +154,16 @@ export const serve = (
       setupLink: yield* listening.setupLink,
       postgresBuild
     }
+    const maintenance = Layer.mergeAll(
+      Housekeeping.layer(configuration, replication.dropCopies),
+      MediaHousekeeping.layer,
+      SecretsJob.layer,
+      Archive.layer(configuration),
+      OnlineChanges.layer,
+      SearchAndTrends.layer(configuration, others.refreshTrends)
+    )
+    yield* Effect.provideContext(Layer.build(maintenance), infrastructure)
+    yield* started.open
     StartLog.end()
     if (onReady === undefined) console.log(welcome(derive.version, addresses, configuration))
     else yield* Effect.provideContext(onReady(addresses), infrastructure)

@@ -164,11 +164,22 @@ export const start = <E, R>(
 ): Effect.Effect<void, never, R | Scope.Scope> => Effect.asVoid(Effect.forkScoped(run(job, round)))
 
 /**
+ * The jobs of `onOneRunner` wait for it. A runner of a cluster needs none, since it gets its shards at the end of its
+ * start. A single process has all shards from the beginning.
+ */
+export const AwaitStart = Context.Reference<Effect.Effect<void>>("@rookery/observe/Jobs/AwaitStart", {
+  defaultValue: () => Effect.void
+})
+
+/**
  * Runs `startJobs` on one runner of the datacenter at a time, as far as shard locks can ensure that: the jobs must
  * tolerate a second runner for a moment. `key` chooses the runner, so it must not change between releases.
  */
 export const onOneRunner = <R>(key: string, startJobs: Effect.Effect<unknown, never, R>) =>
-  Effect.flatMap(Sharding.Sharding, (sharding) => sharding.registerSingleton(key, Effect.asVoid(startJobs)))
+  Effect.gen(function*() {
+    const sharding = yield* Sharding.Sharding
+    yield* sharding.registerSingleton(key, Effect.andThen(yield* AwaitStart, Effect.asVoid(startJobs)))
+  })
 
 /** Runs the job on one runner at a time. Its name is the key. */
 export const singleton = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>) => onOneRunner(job.name, run(job, round))

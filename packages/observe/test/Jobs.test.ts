@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Cause, Deferred, Effect, Latch, Logger, Queue } from "effect"
+import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
 import * as Jobs from "../src/Jobs.ts"
 import * as Prometheus from "../src/Prometheus.ts"
@@ -200,3 +201,18 @@ describe("a queue worker", () => {
     })
   )
 })
+
+it.effect("a singleton runs no round before its process has started", () =>
+  Effect.gen(function*() {
+    const started = Latch.makeUnsafe()
+    let rounds = 0
+    yield* Jobs.singleton({ name: "waits", everyMillis: 60_000 }, Effect.sync(() => rounds++)).pipe(
+      Effect.provideService(Jobs.AwaitStart, started.await),
+      Effect.provideService(Sharding.Sharding, { registerSingleton: (_, run) => Effect.forkScoped(run) })
+    )
+    yield* TestClock.adjust(1_000)
+    assert.strictEqual(rounds, 0)
+    yield* started.open
+    yield* TestClock.adjust(1_000)
+    assert.strictEqual(rounds, 1)
+  }))
