@@ -1,9 +1,10 @@
 /** Checks every two seconds whether the server of another datacenter answers, and how many of its messages wait for us. */
-import type { NatsConnection } from "@nats-io/transport-node"
+import { type NatsConnection, TimeoutError } from "@nats-io/transport-node"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
 import { linkPending, linkUp } from "@rookery/observe/Metrics"
 import { Clock, Effect, type Scope } from "effect"
+import { setImmediate } from "node:timers/promises"
 import type { LinkState } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"
 
@@ -23,6 +24,24 @@ interface ConsumerInfo {
  * soon.
  */
 const pendingOf = (info: ConsumerInfo): number => (info.num_pending ?? 0) + (info.num_ack_pending ?? 0)
+
+/**
+ * Returns the messages that wait in a consumer. Undefined if the answer is late while other messages arrive: a busy
+ * machine is no lost link, which would fail all requests and make repair compare all records.
+ */
+const askPending = async (connection: NatsConnection, subject: string): Promise<number | undefined> => {
+  const received = connection.stats().inMsgs
+  try {
+    const message = await connection.request(subject, new Uint8Array(), { timeout: answerMillisMax })
+    return pendingOf(message.json<ConsumerInfo>())
+  } catch (error) {
+    if (!(error instanceof TimeoutError)) throw error
+    // After a pause of this process, timers fire before sockets are read.
+    await setImmediate()
+    if (connection.stats().inMsgs === received) throw error
+    return undefined
+  }
+}
 
 /** Starts the checks. Returns a function that returns the latest state. */
 export const run = (
@@ -47,14 +66,13 @@ export const run = (
         )
       })
     const ask = (consumer: string) =>
-      Effect.tryPromise(async () => {
-        const call = LinkNames.api(origin, "INFO", consumer)
-        const message = await connection.request(call, new Uint8Array(), { timeout: answerMillisMax })
-        return pendingOf(message.json<ConsumerInfo>())
-      })
+      Effect.tryPromise(() => askPending(connection, LinkNames.api(origin, "INFO", consumer)))
     const check = Effect.forEach(LinkNames.consumers(own), ({ name }) => ask(name), { concurrency: "unbounded" }).pipe(
       Effect.matchEffect({
-        onSuccess: (counts) => set(true, counts.reduce((sum, count) => sum + count, 0)),
+        onSuccess: (counts) =>
+          counts.every((count) => count !== undefined)
+            ? set(true, counts.reduce((sum, count) => sum + count, 0))
+            : Effect.succeed(Jobs.after(retryMillis)),
         onFailure: () => Effect.as(set(false, state.pending), Jobs.after(retryMillis))
       })
     )
