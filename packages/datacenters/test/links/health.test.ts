@@ -121,16 +121,29 @@ it.effect("a slow or refused query disables nothing, and causes few probes", () 
     assert.isAtMost(cell.count(runnersProbe), 20)
   }))
 
-it.effect.each([400, 900, 1_400, 3_000])(
-  "a datacenter that answers after %i ms gets at most 100 probes of a role in a minute",
-  (lateMillis) =>
-    Effect.gen(function*() {
-      const cell = yield* start((name) => name === "page" || name === "profile" ? "timeout" : "late")
-      cell.lateMillis = lateMillis
-      yield* during(60, Effect.all([cell.outcome(page), cell.outcome(profile)], { concurrency: 2 }))
-      assert.isAtMost(Math.max(cell.count(runnersProbe), cell.count(frontsProbe)), 100)
-    })
-)
+it.effect("an outage soon after a slow probe shows as quickly as any other", () =>
+  Effect.gen(function*() {
+    const cell = yield* start()
+    cell.lateMillis = 1_200
+    cell.fault = () => "late"
+    yield* cell.topology.health(west, "runners").probeDue.open
+    yield* TestClock.adjust(2_200)
+    cell.fault = () => "timeout"
+    yield* Effect.forkChild(cell.outcome(page), { startImmediately: true })
+    yield* TestClock.adjust(2_001)
+    assert.isTrue(Topology.isCutOff(cell.topology, west))
+  }))
+
+it.effect("one frozen runner of two disables nothing, even if the other takes a second to answer", () =>
+  Effect.gen(function*() {
+    const cell = yield* start()
+    let turn = 0
+    cell.lateMillis = 1_020
+    cell.fault = (name) => name === runnersProbe && turn++ % 2 === 0 ? "timeout" : "late"
+    yield* cell.topology.health(west, "runners").probeDue.open
+    yield* TestClock.adjust(1_501)
+    assert.isFalse(Topology.isCutOff(cell.topology, west))
+  }))
 
 it.effect("one frozen front of two disables nothing, even if it gets ten requests in a row", () =>
   Effect.gen(function*() {
