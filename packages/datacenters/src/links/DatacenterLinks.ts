@@ -75,7 +75,10 @@ export interface IncomingMessage {
 export interface LinkState {
   /** Whether the server of the other datacenter has answered within the last two seconds or so. */
   readonly connected: boolean
-  /** Number of its messages for this datacenter that are not acknowledged, as of the last answer. */
+  /**
+   * Number of its messages for this datacenter that are not acknowledged, as of the last answer. Infinity after a late
+   * answer, so that an unknown number counts as a backlog.
+   */
   readonly pending: number
   /** When `connected` last changed, in milliseconds since 1970. */
   readonly since: number

@@ -26,10 +26,10 @@ interface ConsumerInfo {
 const pendingOf = (info: ConsumerInfo): number => (info.num_pending ?? 0) + (info.num_ack_pending ?? 0)
 
 /**
- * Returns the messages that wait in a consumer. Undefined if the answer is late while other messages arrive: a busy
+ * Returns the messages that wait in a consumer. Infinity if the answer is late while other messages arrive: a busy
  * machine is no lost link, which would fail all requests and make repair compare all records.
  */
-const askPending = async (connection: NatsConnection, subject: string): Promise<number | undefined> => {
+const askPending = async (connection: NatsConnection, subject: string): Promise<number> => {
   const received = connection.stats().inMsgs
   try {
     const message = await connection.request(subject, new Uint8Array(), { timeout: answerMillisMax })
@@ -39,7 +39,7 @@ const askPending = async (connection: NatsConnection, subject: string): Promise<
     // After a pause of this process, timers fire before sockets are read.
     await setImmediate()
     if (connection.stats().inMsgs === received) throw error
-    return undefined
+    return Infinity
   }
 }
 
@@ -58,7 +58,7 @@ export const run = (
         const changed = connected !== state.connected
         state = { connected, pending, since: changed ? now : state.since }
         linkUp.at(origin).value = connected ? 1 : 0
-        linkPending.at(origin).value = pending
+        if (pending !== Infinity) linkPending.at(origin).value = pending
         wasLost ||= changed && !connected
         if (!changed || !wasLost) return Effect.void
         return Effect.logInfo(connected ? Logs.names.linkBack : Logs.names.linkLost).pipe(
@@ -70,9 +70,10 @@ export const run = (
     const check = Effect.forEach(LinkNames.consumers(own), ({ name }) => ask(name), { concurrency: "unbounded" }).pipe(
       Effect.matchEffect({
         onSuccess: (counts) =>
-          counts.every((count) => count !== undefined)
-            ? set(true, counts.reduce((sum, count) => sum + count, 0))
-            : Effect.succeed(Jobs.after(retryMillis)),
+          Effect.as(
+            set(true, counts.reduce((sum, count) => sum + count, 0)),
+            counts.includes(Infinity) ? Jobs.after(retryMillis) : undefined
+          ),
         onFailure: () => Effect.as(set(false, state.pending), Jobs.after(retryMillis))
       })
     )

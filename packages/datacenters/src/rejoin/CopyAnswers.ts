@@ -46,6 +46,7 @@ const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipCont
 const ready = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, asker: number) {
   const { connected, pending } = context.links.state(nameOf(context, asker))
   if (!connected) return yield* Effect.fail("its link to this datacenter is down")
+  if (pending === Infinity) return yield* Effect.fail("its link to this datacenter is slow")
   if (pending > 0) return yield* Effect.fail(`it has not applied ${pending} messages of this datacenter yet`)
   return (yield* Restored.unasked(sql)).includes(asker) ? { isBehind: true } : {}
 })

@@ -1,6 +1,7 @@
 import { assert, it } from "@effect/vitest"
 import { TimeoutError } from "@nats-io/transport-node"
 import * as Logs from "@rookery/observe/Logs"
+import { linkPending } from "@rookery/observe/Metrics"
 import { Effect, Logger } from "effect"
 import { TestClock } from "effect/testing"
 import * as LinkProbe from "../../src/nats/LinkProbe.ts"
@@ -24,7 +25,7 @@ it.effect.each([true, false])("a link is logged only once it was lost (up at the
   }).pipe(Effect.provide(Logger.layer([Logger.make(({ message }) => lines.push(String(message)))])))
 })
 
-it.effect("a late answer loses the link only if no other message arrives either", () =>
+it.effect("a late answer counts as a backlog, and loses the link only if no other message arrives", () =>
   Effect.gen(function*() {
     const link = { isLate: false, isSilent: false, inMsgs: 0, timeouts: 0 }
     const request = async () => {
@@ -38,7 +39,11 @@ it.effect("a late answer loses the link only if no other message arrives either"
     const before = state()
     link.isLate = true
     yield* Effect.repeat(TestClock.adjust(1_000), { until: () => link.timeouts > 10 })
-    assert.deepStrictEqual(state(), { ...before, connected: true })
+    assert.deepStrictEqual(state(), { ...before, connected: true, pending: Infinity })
+    assert.strictEqual(linkPending.at("west").value, 0)
     link.isSilent = true
     yield* Effect.repeat(TestClock.adjust(1_000), { until: () => !state().connected })
+    link.isLate = false
+    yield* Effect.repeat(TestClock.adjust(1_000), { until: () => state().connected })
+    assert.strictEqual(state().pending, 0)
   }).pipe(Effect.provide(Logger.layer([]))))

@@ -7,7 +7,7 @@ export interface Link {
   readonly name: string
   /** When it went down, in milliseconds since 1970. Undefined while it is up. */
   readonly cutAt: number | undefined
-  /** Its messages that this cell has not read, as of the last contact. */
+  /** Its messages that this cell has not read, as of the last contact. Infinity if the number is unknown. */
   readonly incoming: number
   /** Asks the local NATS server how many messages wait for the other cell. */
   readonly outgoing: Effect.Effect<number | undefined>

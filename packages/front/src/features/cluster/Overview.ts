@@ -23,7 +23,7 @@ const linkOf = ({ processes }: Survey.Survey, { cutAt, incoming, name }: LinkSta
     cell: name,
     cut_seconds: cutAt === undefined ? null : Math.max(0, Date.now() - cutAt) / 1_000,
     lag_seconds: posts === 0 ? null : lags.reduce((sum, lag) => sum + lag.posts * lag.seconds, 0) / posts,
-    incoming: cutAt === undefined ? incoming : null,
+    incoming: cutAt === undefined && incoming !== Infinity ? incoming : null,
     outgoing: outgoing ?? null
   }
 }
