@@ -1,12 +1,15 @@
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import * as Metrics from "@rookery/observe/Metrics"
-import { Cause, Effect, Exit, Fiber, Redacted } from "effect"
+import { Cause, Effect, Exit, Fiber, Redacted, Result } from "effect"
 import { SqlClient, SqlError } from "effect/sql"
+import { TestClock } from "effect/testing"
 import { once } from "node:events"
 import { connect, createServer } from "node:net"
 import { inject } from "vitest"
 import * as Client from "../../src/db/Client.ts"
+import * as Primary from "../../src/db/connections/Primary.ts"
 import { operation } from "../../src/db/Statement.ts"
 import { StoreError } from "../../src/StoreError.ts"
 import { layer } from "../Database.ts"
@@ -86,21 +89,47 @@ const busyServer = Effect.fnUntraced(function*(served) {
   yield* Effect.promise(() => once(server, "listening"))
   url.host = `127.0.0.1:${server.address().port}`
   url.searchParams.set("connect_timeout", "2")
-  return { seen, layer: Client.layer({ url: Redacted.make(url.href), maxConnections: 10, applicationName: "test" }) }
+  return {
+    seen,
+    layer: Client.layer({ url: Redacted.make(url.href), maxConnections: 10, applicationName: "test" }),
+    primary: Primary.make({
+      url: Result.getOrThrow(PostgresUrl.parse(url.href)),
+      applicationName: "test",
+      settings: {}
+    })
+  }
 })
 
 describe.concurrent("when new connections time out", () => {
-  it.live("statements wait for an open one, and the pool tries only two at a time", () =>
+  it.live("statements wait for an open one", () =>
     Effect.gen(function*() {
-      const { layer, seen } = yield* busyServer(1)
+      const { layer } = yield* busyServer(1)
       yield* Effect.provide(
         SqlClient.SqlClient.use((sql) =>
           Effect.andThen(sql`SELECT 1`, Effect.replicateEffect(sql`SELECT FROM pg_sleep(0.3)`, 10, { concurrency: 10 }))
         ),
         layer
       )
-      // Two attempts for each timeout of 2 s, with room for a slow machine.
-      assert.isAtMost(seen.connections, 1 + 2 * 4)
+    }))
+
+  it.effect("two attempts that hang delay the next two by half a second at most", () =>
+    Effect.gen(function*() {
+      const { primary } = yield* busyServer(0)
+      const attempt = Effect.flip(primary.openInTurn)
+      const attempts = yield* Effect.forkChild(Effect.replicateEffect(attempt, 4, { concurrency: 4 }))
+      yield* Effect.replicateEffect(TestClock.adjust(500), 5)
+      assert.lengthOf(yield* Fiber.join(attempts), 4)
+    }))
+
+  it.effect("answers on a session outside the pool cause no further attempt", () =>
+    Effect.gen(function*() {
+      const { primary } = yield* busyServer(1)
+      const watching = yield* primary.open
+      const attempt = yield* Effect.forkChild(Effect.flip(primary.openInTurn))
+      yield* TestClock.adjust(1_000)
+      yield* watching.driver.query("SELECT 1")
+      yield* TestClock.adjust(1_000)
+      assert.strictEqual((yield* Fiber.join(attempt)).reason.cause.message, "Connection timed out")
     }))
 
   it.live("a statement fails after one attempt if the server answers on no connection", () =>

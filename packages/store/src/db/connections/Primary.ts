@@ -27,7 +27,9 @@ export interface Primary {
 
 /** A new session costs far more than a statement. Many at once on a busy machine would all time out together. */
 const opensAtOnce = 2
-/** Further attempts after a timeout, as long as the server answers on other sessions. */
+/** An attempt that takes longer than this lets the next one begin, so that attempts that hang do not block the pool. */
+const permitMillisMax = 500
+/** Further attempts after a timeout, as long as the server answers on other sessions of the pool. */
 const retriesWhileBusy = 5
 
 export const make = (options: Session.Options): Primary => {
@@ -87,17 +89,31 @@ export const make = (options: Session.Options): Primary => {
     return Effect.catch(Hosts.closedOnFailure(attempt), (error) => error === undefined ? open : Effect.fail(error))
   })
 
+  /** Only these can serve the callers of the pool. `sessions` also has that of `PrimaryWatch`. */
+  const pooled = new WeakSet<Session.Session>()
   const openWhileBusy = (retries: number): Primary["open"] =>
     Effect.suspend(() => {
       const began = performance.now()
       const isBusy = (error: SqlError.SqlError): boolean =>
-        Hosts.hasTimedOut(error) && [...sessions].some((session) => session.heardAt() > began)
+        Hosts.hasTimedOut(error) && [...sessions].some((session) => pooled.has(session) && session.heardAt() > began)
       return retries === 0 ? open : Effect.catchIf(open, isBusy, () => openWhileBusy(retries - 1))
     })
 
+  const permits = Semaphore.makeUnsafe(opensAtOnce)
+  const openInTurn: Primary["open"] = Effect.gen(function*() {
+    const permitted = Latch.makeUnsafe()
+    const holdPermit = permits.withPermits(1)(Effect.andThen(permitted.open, Effect.sleep(permitMillisMax)))
+    const session = yield* Effect.raceFirst(
+      permitted.whenOpen(openWhileBusy(retriesWhileBusy)),
+      Effect.andThen(holdPermit, Effect.never)
+    )
+    pooled.add(session)
+    return session
+  })
+
   const primary: Primary = {
     open,
-    openInTurn: Semaphore.makeUnsafe(opensAtOnce).withPermits(1)(openWhileBusy(retriesWhileBusy)),
+    openInTurn,
     drop,
     isSynchronous: false,
     doubt: Latch.makeUnsafe(false),
