@@ -4,6 +4,7 @@
  * continue members. It restarts nothing unless `supervision` is set. Everything ends with the scope or, on Linux, with
  * this process.
  */
+import { settings } from "@rookery/config/Settings"
 import { Effect, Exit, Scope } from "effect"
 import { resolve } from "node:path"
 import * as ProcessName from "../dependencies/ProcessName.ts"
@@ -137,8 +138,9 @@ const urlsOf = (servers: LocalServers.LocalServers): ServerUrls => ({
 })
 
 const startMember = Effect.fnUntraced(function*(state: State, kind: Kind, start: StartOptions) {
-  const { WEB_APP } = { ...process.env, ...state.env, ...start.env }
-  if (kind === "front" && WEB_APP !== "false" && programOf(state.options) === sources) yield* WebApp.buildForFronts
+  const { WEB_APP = "" } = { ...process.env, ...state.env, ...start.env }
+  const hasWebApp = settings.webApp.read(WEB_APP.trim()) ?? settings.webApp.fallback
+  if (kind === "front" && hasWebApp && programOf(state.options) === sources) yield* WebApp.buildForFronts
   const identity: MemberIdentity = {
     kind,
     number: ++state.counts[kind],
