@@ -7,8 +7,10 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Metrics from "@rookery/observe/Metrics"
+import * as Outages from "@rookery/observe/Outages"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Effect, Queue, Semaphore, Stream } from "effect"
+import { Effect, Predicate, Queue, Semaphore, Stream } from "effect"
+import { SqlError } from "effect/sql"
 import type { IncomingMessage } from "../links/DatacenterLinks.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
@@ -107,9 +109,18 @@ const applyBatch = (
     yield* Effect.forEach(messages, ({ arrival }) => arrival.ack, { discard: true })
   })
 
+/** SQLSTATEs of `idle_in_transaction_session_timeout` and `transaction_timeout`, which the driver does not classify. */
+const timeoutCodes: ReadonlySet<unknown> = new Set(["25P03", "25P04"])
+
+/** Timeouts, conflicts and lost connections come with overload, and say nothing about the message. */
+const isTransient = ({ cause }: StoreError): boolean =>
+  Outages.isCausedByOutage(cause) || SqlError.isSqlError(cause) &&
+    (cause.isRetryable ||
+      Predicate.hasProperty(cause.reason.cause, "code") && timeoutCodes.has(cause.reason.cause.code))
+
 /**
  * Applies one message. A failed one comes again until it is refused, without delaying others. While the database is
- * unavailable, none is refused.
+ * unavailable or overloaded, none is refused.
  */
 const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, message: Message) =>
   applyBatch(context, origin, deps, [{ ...message, isRepeated: true }]).pipe(
@@ -118,7 +129,7 @@ const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, m
         Metrics.gossipFailures.at(nameOf(context, origin)).value++
         yield* context.gossip.backlog
         yield* Effect.logWarning("a message from another datacenter could not be applied", error)
-        if (message.arrival.deliveries >= attemptsMax) {
+        if (message.arrival.deliveries >= attemptsMax && !isTransient(error)) {
           yield* refuse(context, origin, message.arrival, `failed: ${String(error)}`)
         }
       })

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { StoreError } from "@rookery/store/StoreError"
-import { Effect } from "effect"
+import { Cause, Effect } from "effect"
+import { SqlError } from "effect/sql"
 import * as Applier from "../../src/gossip/Applier.ts"
 import type { GossipBatch, GossipRange } from "../../src/gossip/GossipStore.ts"
 import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
@@ -92,6 +93,22 @@ describe("the applier", () => {
       yield* Applier.applyAll(context, 0, deps, [last.message])
       assert.deepStrictEqual(saved, ["failed"])
       assert.strictEqual(last.fate.refused.length, 1)
+    })))
+
+  it.live.each([
+    new Cause.TimeoutError(),
+    new SqlError.SqlError({ reason: new SqlError.StatementTimeoutError({ cause: { code: "57014" } }) }),
+    new SqlError.SqlError({ reason: new SqlError.UnknownError({ cause: { code: "25P04" } }) })
+  ])("never refuses a message that times out (%#)", (cause) =>
+    Effect.scoped(Effect.gen(function*() {
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1, {
+        apply: () => Effect.fail(new StoreError({ operation: "test", cause })),
+        backlog: Effect.succeed({ rows: 0, oldestMillis: 0 }),
+        saveRefused: () => Effect.void
+      })
+      const { fate, message } = GossipFixture.arrival(GossipMessage.encode("east", [GossipFixture.post(0)]), 99)
+      yield* Applier.applyAll(context, 0, deps, [message])
+      assert.deepStrictEqual(fate, { acked: 0, refused: [] })
     })))
 })
 
