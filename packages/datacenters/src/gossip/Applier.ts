@@ -31,6 +31,8 @@ const waitingBytesMax = 512 * 1_024
 
 /** Attempts before a message is refused, if it fails by itself while the database answers. */
 const attemptsMax = 4
+/** The same for timeouts and conflicts. It outlasts an overload, but ends a message that can never be applied in time. */
+const transientAttemptsMax = 100
 const failedPauseMillis = 500
 
 interface Message {
@@ -120,7 +122,7 @@ const isTransient = ({ cause }: StoreError): boolean =>
 
 /**
  * Applies one message. A failed one comes again until it is refused, without delaying others. While the database is
- * unavailable or overloaded, none is refused.
+ * unavailable, none is refused.
  */
 const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, message: Message) =>
   applyBatch(context, origin, deps, [{ ...message, isRepeated: true }]).pipe(
@@ -129,7 +131,7 @@ const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, m
         Metrics.gossipFailures.at(nameOf(context, origin)).value++
         yield* context.gossip.backlog
         yield* Effect.logWarning("a message from another datacenter could not be applied", error)
-        if (message.arrival.deliveries >= attemptsMax && !isTransient(error)) {
+        if (message.arrival.deliveries >= (isTransient(error) ? transientAttemptsMax : attemptsMax)) {
           yield* refuse(context, origin, message.arrival, `failed: ${String(error)}`)
         }
       })

@@ -99,16 +99,21 @@ describe("the applier", () => {
     new Cause.TimeoutError(),
     new SqlError.SqlError({ reason: new SqlError.StatementTimeoutError({ cause: { code: "57014" } }) }),
     new SqlError.SqlError({ reason: new SqlError.UnknownError({ cause: { code: "25P04" } }) })
-  ])("never refuses a message that times out (%#)", (cause) =>
+  ])("refuses a message that times out only after many attempts (%#)", (cause) =>
     Effect.scoped(Effect.gen(function*() {
       const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1, {
         apply: () => Effect.fail(new StoreError({ operation: "test", cause })),
         backlog: Effect.succeed({ rows: 0, oldestMillis: 0 }),
         saveRefused: () => Effect.void
       })
-      const { fate, message } = GossipFixture.arrival(GossipMessage.encode("east", [GossipFixture.post(0)]), 99)
-      yield* Applier.applyAll(context, 0, deps, [message])
-      assert.deepStrictEqual(fate, { acked: 0, refused: [] })
+      for (const [deliveries, refusals] of [[99, 0], [100, 1]]) {
+        const { fate, message } = GossipFixture.arrival(
+          GossipMessage.encode("east", [GossipFixture.post(0)]),
+          deliveries
+        )
+        yield* Applier.applyAll(context, 0, deps, [message])
+        assert.deepStrictEqual([fate.acked, fate.refused.length], [0, refusals])
+      }
     })))
 })
 
