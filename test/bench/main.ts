@@ -24,6 +24,7 @@ import * as Machine from "./harness/Machine.ts"
 import { help, parse, UsageError } from "./harness/Options.ts"
 import { publish } from "./harness/Output.ts"
 import { hotDay } from "./hotDay/HotDay.ts"
+import { imports } from "./imports/Imports.ts"
 import { loadChild, runLoadChild } from "./load/Child.ts"
 import { memory } from "./memory/Memory.ts"
 import { million } from "./million/Million.ts"
@@ -64,6 +65,7 @@ const single: ReadonlyArray<Bench> = [
   cells,
   fronts,
   growth,
+  imports,
   gossip,
   archive,
   neighbours,

@@ -28,6 +28,8 @@ export interface Layout {
 
 export interface Site extends Layout {
   readonly postgresPid: number
+  /** With these settings, a command of `rookery` runs in the first cell. */
+  readonly env: Readonly<Record<string, string>>
 }
 
 const postgresSettings = {
@@ -107,8 +109,8 @@ export const cells = Effect.fnUntraced(function*(count: number) {
     const command = { name, program: Program.rookery(), args: ["start"], env, onLine }
     const server = yield* Scope.provide(MemberProcess.start(command), processScope)
     isReady = true
-    return { database: name, sql: yield* connect(databaseUrl), port, frontPorts: [port], processes: [server] }
+    return { database: name, sql: yield* connect(databaseUrl), port, frontPorts: [port], processes: [server], env }
   })
   const started = yield* Effect.forEach(names, start, { concurrency: 2 })
-  return { postgresUrl: postgres.url, postgresPid: postgres.pid, cells: started } satisfies Site
+  return { postgresUrl: postgres.url, postgresPid: postgres.pid, cells: started, env: started[0]!.env } satisfies Site
 })
