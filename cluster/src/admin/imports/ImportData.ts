@@ -227,7 +227,7 @@ const writePosts = (writer: ImportWriter.Writer<AdminError>, batch: Readonly<Ret
 /** Adds their posts to likes or reposts. It leaves out those whose person or post is gone. */
 const actsOf = Effect.fnUntraced(
   function*(writer: ImportWriter.Writer<AdminError>, batch: ReadonlyArray<Staging.Resolved>) {
-    const posts = ImportPosts.indexOf(yield* writer.find(batch.map(({ other }) => other!)))
+    const posts = ImportPosts.indexOf(yield* writer.find(batch.flatMap((staged) => referenceOf(staged) ?? [])))
     return batch.flatMap((staged) => {
       const [{ account }, reference] = [staged, referenceOf(staged)]
       const post = reference && posts.get(reference)

@@ -171,21 +171,28 @@ export const make = Effect.fnUntraced(
         return yield* byOwner(acts, ({ account }) => account, write, request)
       })
 
-    const findIn = (cells: ReadonlyArray<number>, ids: ReadonlyArray<string>) =>
-      Effect.forEach(ids.length === 0 ? [] : cells, (cell): Write<ReadonlyArray<ImportPosts.Found>, E> =>
-        cell === own
-          ? ImportPosts.find(sql, app, ids)
-          : Effect.map(send(cell, AppRequests.findPosts, ids), (all) => all.flatMap(({ posts }) => posts)), {
-        concurrency: "unbounded"
-      }).pipe(Effect.map((all) => all.flat()))
+    /** Looks for each post in the cell of its author, or in all of `cells` if the author is unknown. */
+    const findIn = (cells: ReadonlyArray<number>, references: ReadonlyArray<ImportPosts.Reference>) =>
+      byCell(
+        references.flatMap(({ author, externalId }) =>
+          (author === null ? cells : [cellOf(author)]).map((cell) => ({ cell, externalId }))
+        ),
+        ({ cell }) => cell,
+        (cell, some): Write<ReadonlyArray<ImportPosts.Found>, E> => {
+          const ids = [...new Set(some.map(({ externalId }) => externalId))]
+          return cell === own
+            ? ImportPosts.find(sql, app, ids)
+            : Effect.map(send(cell, AppRequests.findPosts, ids), (all) => all.flatMap(({ posts }) => posts))
+        }
+      ).pipe(Effect.map((all) => all.flat()))
 
     /** Adds the posts that these reply to, if they may be in another cell. */
     const withParents = Effect.fnUntraced(function*(posts: ReadonlyArray<Post>) {
       const mayHaveRemoteParent = ({ author, parent }: Post): boolean =>
         others.length > 0 && parent !== undefined &&
         (parent.author === null || cellOf(parent.author) !== cellOf(author))
-      const wanted = new Set(posts.filter(mayHaveRemoteParent).map(({ parent }) => parent!.externalId))
-      const known = ImportPosts.indexOf(yield* findIn([own, ...others], [...wanted]))
+      const wanted = posts.filter(mayHaveRemoteParent).map(({ parent }) => parent!)
+      const known = ImportPosts.indexOf(yield* findIn([own, ...others], wanted))
       return posts.map((post): Post =>
         mayHaveRemoteParent(post) ? { ...post, parent: { ...post.parent!, found: known.get(post.parent!) } } : post
       )
@@ -236,7 +243,7 @@ export const make = Effect.fnUntraced(
         }
         return { count: sum(written.map(({ count }) => count)), ids: written.flatMap(({ ids }) => ids) }
       }),
-      find: (ids) => findIn([own, ...others], [...new Set(ids)]),
+      find: (references) => findIn([own, ...others], references),
       likes: writeActs("favourite", [AppRequests.likers, AppRequests.likes], here.likes),
       reposts: writeActs("reblog", [AppRequests.reposters, AppRequests.reposts], here.reposts),
       blocksAndMutes: (all) => byOwner(all, ({ account }) => account, here.blocksAndMutes, AppRequests.blocksAndMutes),
@@ -252,7 +259,7 @@ export const make = Effect.fnUntraced(
 
     const site: Site<E> = {
       around,
-      postsElsewhere: (ids) => findIn(others, ids),
+      postsElsewhere: (ids) => findIn(others, ids.map((externalId) => ({ externalId, author: null }))),
       awaitPeople: Effect.fnUntraced(function*(ids) {
         for (const cell of [own, ...others]) {
           const knows: Write<boolean, E> = cell === own

@@ -35,8 +35,8 @@ export interface Writer<E> {
   readonly posts: (
     posts: ReadonlyArray<ImportPosts.EarlierPost>
   ) => Write<{ readonly count: number; readonly ids: ReadonlyArray<PostId> }, E>
-  /** Returns the posts with these ids of the app. */
-  readonly find: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
+  /** Returns these posts, and perhaps those of other authors with the same ids. */
+  readonly find: (references: ReadonlyArray<ImportPosts.Reference>) => Write<ReadonlyArray<ImportPosts.Found>, E>
   readonly likes: (likes: ReadonlyArray<ImportLikes.EarlierLike>) => Write<ImportWrites.Limited, E>
   readonly reposts: (reposts: ReadonlyArray<ImportReposts.EarlierRepost>) => Write<ImportWrites.Limited, E>
   readonly blocksAndMutes: (all: ReadonlyArray<ImportHiding.Hiding>) => Write<ImportWrites.Limited, E>
@@ -49,7 +49,7 @@ export interface Site<E> {
   /** Returns a writer that gives each row to the cell that owns it. */
   readonly around: (here: Writer<E>) => Writer<E>
   /** Returns the posts of other cells with these ids of the app. */
-  readonly postsElsewhere: Writer<E>["find"]
+  readonly postsElsewhere: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
   /** Waits until every cell knows the app and these people. */
   readonly awaitPeople: (externalIds: ReadonlyArray<string>) => Write<void, E>
 }
@@ -136,7 +136,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
         ImportPosts.withPictures(sql, app, uploads, given),
         (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count)
       ),
-    find: (externalIds) => ImportPosts.find(sql, app, externalIds),
+    find: (references) => ImportPosts.find(sql, app, references.map(({ externalId }) => externalId)),
     likes: (likes) => commit(ImportLikes.write(sql, likes), ({ count }) => count),
     reposts: (reposts) => commit(ImportReposts.write(sql, proposeUnordered, reposts), ({ count }) => count),
     blocksAndMutes: (all) => ImportHiding.write(sql, all),
