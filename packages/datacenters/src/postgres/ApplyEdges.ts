@@ -3,19 +3,21 @@
  * derives the relation of each pair from them.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { uniqueLookup } from "@rookery/store/db/Lookups"
+import { hasRow, uniqueLookup } from "@rookery/store/db/Lookups"
 import { bools, int2s, int8s, texts } from "@rookery/store/db/Statement"
 import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
+import { blockedText } from "@rookery/store/relations/RelationRules"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import type {
-  ReplicatedBlock,
-  ReplicatedFollow,
-  ReplicatedFollowAnswer,
-  ReplicatedLike
+import {
+  type ReplicatedBlock,
+  type ReplicatedFollow,
+  type ReplicatedFollowAnswer,
+  type ReplicatedLike,
+  verdicts
 } from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
-import { followChanges } from "./Settings.ts"
+import { followChanges, marks } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -29,14 +31,48 @@ const versionsOf = (changes: ReadonlyArray<{ readonly version: number }>) =>
 
 const activeOf = (changes: ReadonlyArray<{ readonly active: boolean }>) => bools(changes.map((change) => change.active))
 
+interface Edge {
+  readonly follower: bigint
+  readonly followee: bigint
+}
+
+/** Stores follows. Returns those of remote people that were accepted before they arrived, as an import's are. */
 const follows = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedFollow>) => {
   const [followers, followees] = pairColumns(changes.map((change) => [change.follower, change.followee]))
-  return sql`
-    INSERT INTO remote_follows AS r (follower, followee, version, active, asked)
-    SELECT * FROM unnest(${followers}, ${followees}, ${versionsOf(changes)}, ${activeOf(changes)},
-      ${bools(changes.map((change) => change.asked))}) ORDER BY 1, 2
-    ON CONFLICT (follower, followee) DO UPDATE SET version = excluded.version, active = excluded.active, asked = excluded.asked
-    WHERE r.version < excluded.version`
+  return sql<Edge>`
+    WITH stored AS (
+      INSERT INTO remote_follows AS r (follower, followee, version, active, asked)
+      SELECT * FROM unnest(${followers}, ${followees}, ${versionsOf(changes)}, ${activeOf(changes)},
+        ${bools(changes.map((change) => change.asked))}) ORDER BY 1, 2
+      ON CONFLICT (follower, followee) DO UPDATE SET version = excluded.version, active = excluded.active, asked = excluded.asked
+      WHERE r.version < excluded.version RETURNING follower, followee, active, gossip_verdict(r) AS verdict
+    )
+    SELECT follower, followee FROM stored WHERE active AND verdict = ${verdicts.accepted}::smallint AND is_remote(follower)`
+}
+
+/**
+ * Does the work of `gossip_settle` for many accepted follows in one statement, at a fraction of its cost. Returns those
+ * that began. It leaves out pairs with a block, a request or an earlier follow.
+ */
+const beginAccepted = (sql: SqlClient.SqlClient, accepted: ReadonlyArray<Edge>): Sql<ReadonlyArray<Edge>> => {
+  const [followers, followees] = pairColumns(accepted.map(({ followee, follower }) => [follower, followee]))
+  return accepted.length === 0 ? Effect.succeed([]) : sql<Edge>`
+    WITH began AS (
+      INSERT INTO follows (follower, followee, follower_no, followee_no, follower_shard, active)
+      SELECT a.id, b.id, a.no, b.no, 0, true FROM unnest(${followers}, ${followees}) AS i (follower, followee)
+      CROSS JOIN LATERAL (SELECT id, no FROM accounts WHERE id = i.follower OFFSET 0) a
+      CROSS JOIN LATERAL (SELECT id, no FROM accounts WHERE id = i.followee OFFSET 0) b
+      WHERE NOT ${sql.literal(blockedText("a.id", "b.id"))}
+        AND NOT ${sql.literal(hasRow("follow_requests", "account = a.id AND target = b.id"))}
+      ON CONFLICT DO NOTHING RETURNING follower, followee
+    ), counted AS (
+      UPDATE authors SET followers_elsewhere = followers_elsewhere + made.n
+      FROM (SELECT followee, count(*) AS n FROM began GROUP BY 1) made WHERE account = made.followee
+    ), marked AS (
+      INSERT INTO gossip_marks (kind, key) SELECT DISTINCT ${marks.author}::smallint, followee FROM began ORDER BY 2
+      ON CONFLICT DO NOTHING
+    )
+    TABLE began`
 }
 
 const answers = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedFollowAnswer>) => {
@@ -143,13 +179,16 @@ const withdraw = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>, what: nu
     } SELECT`
 }
 
-/** Updates the relation of each pair from its records, one after the other. */
-const applyPairs = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>) =>
+/** Updates the relation of each pair from its records. */
+const applyPairs = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>, accepted: ReadonlyArray<Edge>) =>
   Effect.gen(function*() {
-    const [followers, followees] = pairColumns(pairs)
-    const rows = yield* sql<{ follower: bigint; followee: bigint; done: number }>`
+    const began = yield* beginAccepted(sql, accepted)
+    const keys = new Set(began.map(({ followee, follower }) => `${follower} ${followee}`))
+    const [followers, followees] = pairColumns(pairs.filter((pair) => !keys.has(pair.join(" "))))
+    const settled = yield* sql<Edge & { done: number }>`
       SELECT i.follower, i.followee, gossip_settle(i.follower, i.followee) AS done
       FROM unnest(${followers}, ${followees}) AS i (follower, followee)`
+    const rows = [...began.map((edge) => ({ ...edge, done: followChanges.began })), ...settled]
     const having = (bit: number) =>
       rows.filter((row) => (row.done & bit) !== 0).map((row): Pair => [row.follower, row.followee])
     yield* withdraw(sql, having(followChanges.ended), notificationKind.follow)
@@ -183,15 +222,15 @@ export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRela
     let settled: {
       followed: ReadonlyArray<Pair>
       requested: ReadonlyArray<Pair>
-      changed: ReadonlyArray<{ follower: bigint; followee: bigint }>
+      changed: ReadonlyArray<Edge>
     } = { followed: [], requested: [], changed: [] }
     let changedBlocks: ReadonlyArray<ReplicatedBlock> = []
     if (pairs.length > 0) {
       yield* lock(sql, [...new Set(pairs.flat())])
-      if (set.Follow.length > 0) yield* follows(sql, set.Follow)
+      const accepted = set.Follow.length > 0 ? yield* follows(sql, set.Follow) : []
       if (set.Answer.length > 0) yield* answers(sql, set.Answer)
       if (set.Block.length > 0) changedBlocks = yield* blocks(sql, set.Block)
-      settled = yield* applyPairs(sql, pairs)
+      settled = yield* applyPairs(sql, pairs, accepted)
     }
     const changedLikes = set.Like.length > 0 ? yield* likes(sql, set.Like) : []
     const touched = [
