@@ -5,6 +5,7 @@ import * as CacheChanges from "../cache/CacheChanges.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
+import { isOwnRow } from "../timelines/AuthorIndexes.ts"
 import { int8s, type Sql } from "./Statement.ts"
 
 const idsPerStep = 1_000
@@ -30,7 +31,7 @@ const elsewhere = (column: string): string => `(
   SELECT coalesce(sum(e.${column}), 0) FROM post_counts_elsewhere e
   WHERE e.post_id = i.id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own))`
 
-const openPosts = `posts p WHERE p.deleted_at IS NULL AND ${isOpen("p")} AND NOT is_remote(p.id)`
+const openPosts = `posts p WHERE p.deleted_at IS NULL AND ${isOpen("p")} AND ${isOwnRow}`
 const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
 /** Replies in a private group count, since all who see the post see the replies. */
 const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)

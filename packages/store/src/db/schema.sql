@@ -1991,15 +1991,16 @@ CREATE TABLE posts (
 ALTER TABLE posts ADD CONSTRAINT posts_pkey PRIMARY KEY (id);
 CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS NOT NULL;
 CREATE INDEX posts_direct ON posts USING btree (id) WHERE visibility = 3 AND deleted_at IS NULL;
-CREATE INDEX posts_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL;
 CREATE INDEX posts_gone_of_author ON posts USING btree (author, id) WHERE deleted_at IS NOT NULL;
 CREATE INDEX posts_in_thread ON posts USING btree (conversation, author, id) WHERE conversation IS NOT NULL AND deleted_at IS NULL;
 CREATE INDEX posts_not_trending ON posts USING btree (id) WHERE sensitive OR deleted_at IS NOT NULL;
 CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
 CREATE INDEX posts_of_group ON posts USING btree (((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;
-CREATE INDEX posts_open_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 1;
+CREATE INDEX posts_own_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND content <> 1 AND visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL;
+CREATE INDEX posts_own_open ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND content <> 1 AND visibility <= 1;
 CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author);
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
+CREATE INDEX posts_remote_not_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND content = 1 AND NOT (visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL);
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
 CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND old.repost_of IS NULL) EXECUTE FUNCTION cached_notified_post();

@@ -1,6 +1,7 @@
 /** What statements about posts, timelines and follows need to know of groups. Arguments of type string are SQL. */
 import type { SqlClient, Statement } from "effect/sql"
 import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"
+import { ofAuthor } from "../timelines/AuthorIndexes.ts"
 
 export const isGroup = (account: string): string => `EXISTS (SELECT FROM groups WHERE groups.account = ${account})`
 
@@ -30,15 +31,19 @@ interface Delivery {
 
 /**
  * Selects the posts that an account delivers to its followers: `id`, `arrived`, and the account as `author` and
- * `author_no`. At most one of the two parts has rows, so the order and the limit hold for the whole.
+ * `author_no`. At most one of the parts has rows, so the order and the limit hold for the whole.
  */
 export const deliveredBy = (sql: SqlClient.SqlClient, { reader, rest, source }: Delivery): Statement.Fragment => {
   const isOwn = reader === undefined ? "false" : `p.author = ${reader}`
-  const ofPerson = `SELECT p.id, p.arrived, p.author, p.author_no FROM posts p
-    WHERE p.author = ${source} AND p.deleted_at IS NULL AND (${reachesFollowers("p")} OR ${isOwn})`
+  const select = (isByAuthor: Statement.Fragment) => sql`SELECT p.id, p.arrived, p.author, p.author_no FROM posts p
+    WHERE ${isByAuthor} AND p.deleted_at IS NULL AND ${sql.literal(`(${reachesFollowers("p")} OR ${isOwn})`)} ${rest}`
+  // Only the index of all posts has those of the reader, so one part then serves own and remote authors.
+  const ofPerson = reader === undefined
+    ? ofAuthor(sql, sql.literal(source), select)
+    : select(sql.literal(`p.author = ${source}`))
   const ofGroup = `SELECT p.id, p.arrived, ${source}, (SELECT no FROM authors WHERE account = ${source}) FROM posts p
     WHERE ${isGroup(source)} AND ${groupOf("p")} = ${source} AND p.deleted_at IS NULL AND NOT (${isOwn})`
-  return sql`(${sql.literal(ofPerson)} ${rest}) UNION ALL (${sql.literal(ofGroup)} ${rest})`
+  return sql`(${ofPerson}) UNION ALL (${sql.literal(ofGroup)} ${rest})`
 }
 
 /** Condition: the account takes notifications about the row `post`, as far as a block or a mute of its group decides. */

@@ -17,6 +17,7 @@ import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
 import { heavyRead } from "../replicas/Routing.ts"
+import { ofAuthor } from "./AuthorIndexes.ts"
 import * as RecentIdReads from "./RecentIdReads.ts"
 import type { AuthorPageRequest, AuthorQuery, HomeQuery } from "./TimelineTypes.ts"
 import { loadWindows } from "./WindowLoad.ts"
@@ -118,20 +119,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   ) => {
     const bounds = requests.map(({ query }) => boundsOf(query))
     const flags = (flag: (query: AuthorQuery) => boolean) => bools(requests.map(({ query }) => flag(query)))
-    const idsWhere = (condition: string) =>
-      sql.literal(`array(
+    const idsWhere = (condition: Statement.Fragment) => sql`
           SELECT p.id FROM posts p
           WHERE ${condition} AND p.deleted_at IS NULL AND p.id > i.above AND p.id < i.below
             AND (p.reply_to IS NULL OR p.reply_to_author = p.author OR NOT i.without_replies)
-            AND (p.repost_of IS NULL OR NOT i.without_reposts) AND ${reposts}
+            AND (p.repost_of IS NULL OR NOT i.without_reposts) AND ${sql.literal(reposts)}
             AND (p.media IS NOT NULL OR NOT i.only_media)
-          ORDER BY p.id ${direction(upwards)} LIMIT i.most
-        )`)
+          ORDER BY p.id ${sql.literal(direction(upwards))} LIMIT i.most`
+    const ofPerson = (isByAuthor: Statement.Fragment) =>
+      idsWhere(sql`${isByAuthor} AND ${sql.literal(onProfile(withPrivate))}`)
     return Effect.map(
       sql<{ ids: ReadonlyArray<PostId> }>`
         SELECT CASE WHEN EXISTS (SELECT FROM groups g WHERE g.account = i.author AND (${withPrivate} OR NOT g.private))
-          THEN ${idsWhere(`${groupOf("p")} = i.author`)}
-          ELSE ${idsWhere(`p.author = i.author AND ${onProfile(withPrivate)}`)} END AS ids
+          THEN array(${idsWhere(sql.literal(`${groupOf("p")} = i.author`))})
+          ELSE array(${ofAuthor(sql, sql`i.author`, ofPerson)}) END AS ids
         FROM unnest(${int8s(requests.map((request) => request.author))}, ${int8s(bounds.map((of) => of.above))},
             ${int8s(bounds.map((of) => of.below))}, ${int4s(requests.map(({ query }) => query.limit))},
             ${flags((query) => query.excludeReplies)}, ${flags((query) => query.excludeReposts)},
@@ -182,9 +183,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ${sql.literal(query.excludeReplies ? "AND (p.reply_to IS NULL OR p.reply_to_author = p.author)" : "")}
       ${sql.literal(query.excludeReposts ? "AND p.repost_of IS NULL" : "")}
       ${sql.literal(query.onlyMedia === true ? "AND p.media IS NOT NULL" : "")} ${onlyVisible(sql, to, "p.id")}`
-    const own = (withPrivate: boolean) => sql`
-      SELECT p.id FROM posts p WHERE p.author = ${author} AND ${sql.literal(onProfile(withPrivate))}
-        AND ${conditions} ${order}`
+    const own = (withPrivate: boolean) =>
+      ofAuthor(sql, sql`${author}::bigint`, (isByAuthor) => sql`
+        SELECT p.id FROM posts p WHERE ${isByAuthor} AND ${sql.literal(onProfile(withPrivate))}
+          AND ${conditions} ${order}`)
     const mentioning = sql`
       SELECT p.id FROM private_mentions m JOIN posts p ON p.id = m.post_id
       WHERE m.account = ${

@@ -1,10 +1,11 @@
 /**
  * The part of `WindowLoad.ts` that looks up posts by followee. It needs only their ids, so people's posts come from
- * the index `posts_for_followers` alone. Posts of suspended authors are included, since each read checks the author
+ * indexes alone (`AuthorIndexes.ts`). Posts of suspended authors are included, since each read checks the author
  * again. So when a suspension ends, the posts are back in windows that stayed in memory.
  */
 import type { SqlClient, Statement } from "effect/sql"
 import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"
+import { isRemoteAndNotForFollowers, ofAuthor } from "./AuthorIndexes.ts"
 
 interface Wanted {
   readonly entriesMax: number
@@ -14,7 +15,6 @@ interface Wanted {
 }
 
 /** The reader's posts in a group count as their own. */
-const ofPerson = `NOT f.is_group AND p.author = f.account AND ${reachesFollowers("p")}`
 const ofGroup = `f.is_group AND ${groupOf("p")} = f.account AND p.author <> i.reader`
 
 /**
@@ -23,12 +23,19 @@ const ofGroup = `f.is_group AND ${groupOf("p")} = f.account AND p.author <> i.re
  * only of followees whose whole sample is among these. The bound `newest` skips the empty partitions of the future.
  */
 export const join = (sql: SqlClient.SqlClient, { entriesMax, from, perAuthorMax }: Wanted): Statement.Fragment => {
-  const posts = (whose: string, bounds: string, limit: string) => sql`(
-    SELECT p.id FROM posts p WHERE p.id >= ${from} AND ${
-      sql.literal(`p.deleted_at IS NULL AND ${whose} AND ${bounds} ORDER BY p.id DESC LIMIT ${limit}`)
-    })`
-  const delivered = (bounds: string, limit: string) =>
-    sql`(${posts(ofPerson, bounds, limit)} UNION ALL ${posts(ofGroup, bounds, limit)})`
+  const ids = (whose: Statement.Fragment, bounds: string) =>
+    sql`SELECT p.id FROM posts p WHERE p.id >= ${from} AND p.deleted_at IS NULL AND ${whose} AND ${sql.literal(bounds)}`
+  const posts = (whose: Statement.Fragment, bounds: string, limit: string) =>
+    sql`(${ids(whose, bounds)} ORDER BY p.id DESC LIMIT ${sql.literal(limit)})`
+  const delivered = (bounds: string, limit: string) => {
+    const ofPerson = (condition: Statement.Fragment) => (isByAuthor: Statement.Fragment) =>
+      posts(sql`NOT f.is_group AND ${isByAuthor} AND ${condition}`, bounds, limit)
+    const own = ofPerson(sql.literal(reachesFollowers("p")))
+    // The index with a remote author's posts does not tell their audience, and reading the rows would take a page each.
+    const withheld = ids(sql.literal(`p.author = f.account AND ${isRemoteAndNotForFollowers}`), bounds)
+    const remote = ofPerson(sql`p.id NOT IN (${withheld})`)
+    return sql`(${ofAuthor(sql, sql`f.account`, own, remote)} UNION ALL ${posts(sql.literal(ofGroup), bounds, limit)})`
+  }
   const sampled = "p.id BETWEEN i.since AND plan.newest"
   const further =
     "p.id < f.oldest AND p.id >= (SELECT CASE WHEN count(*) = plan.total THEN min(id) ELSE i.since END FROM sample)"
@@ -45,7 +52,7 @@ export const join = (sql: SqlClient.SqlClient, { entriesMax, from, perAuthorMax 
           WHERE follower = i.reader AND active AND (hidden.list IS NULL OR followee_no NOT IN (SELECT unnest(hidden.list)))
         ) f CROSS JOIN LATERAL ${delivered(sampled, "plan.each")} e
         UNION ALL SELECT id, NULL, a.no, false FROM ${
-          posts("p.author = i.reader", sampled, "least(plan.total, plan.most)")
+          posts(sql`p.author = i.reader`, sampled, "least(plan.total, plan.most)")
         } own
         ORDER BY id DESC LIMIT plan.total
       ), entries AS MATERIALIZED (

@@ -1,5 +1,6 @@
 /** Upgrades of a database whose tables are too large to be locked for long, while it is in use. */
 import { assert, it } from "@effect/vitest"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Fiber, Layer, Logger, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -12,6 +13,7 @@ import { migrate, migrateTo } from "../../src/db/Migrate.ts"
 import * as OnlineChanges from "../../src/db/online/OnlineChanges.ts"
 import { ensurePartitions } from "../../src/db/Partitions.ts"
 import * as ReplyBranches from "../../src/posts/ReplyBranches.ts"
+import { makeOperatorLayer } from "../Database.ts"
 
 const emptyDatabase = TestDatabase.make({
   serverUrl: inject("postgresUrl"),
@@ -130,7 +132,7 @@ it.live(
         return yield* indexes(restored)
       })
       assert.includeMembers(yield* pending(), [
-        "index posts_for_followers",
+        "index posts_own_for_followers",
         "index accounts_not_discoverable",
         "table early_replies"
       ])
@@ -156,4 +158,25 @@ it.live(
       assert.deepStrictEqual([yield* indexes(sql), yield* restore], [during, during])
     }).pipe(Effect.scoped),
   180_000
+)
+
+it.live(
+  "drops a replaced index only when the last process of the previous release has ended",
+  () =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      yield* sql`CREATE INDEX posts_open_of_author ON posts (author)`
+      yield* sql`INSERT INTO machine_leases (machine, holder, expires_at) VALUES (3, 'old', ${Date.now() + 3_600_000})`
+      yield* sql`INSERT INTO lease_levels (machine, holder, level) VALUES (3, 'old', ${FeatureLevels.oldest})`
+      yield* sql.withTransaction(OnlineChanges.finishWhileLocked(sql, "small tables"))
+      const steps = Effect.flatMap(OnlineChanges.pending(sql), Effect.forEach(({ step }) => step(sql)))
+      const hasOldIndex = Effect.map(
+        sql`SELECT FROM pg_class WHERE relname = 'posts_open_of_author'`,
+        (rows) => rows.length > 0
+      )
+      assert.deepStrictEqual([yield* steps, yield* hasOldIndex], [[false], true])
+      yield* sql`UPDATE machine_leases SET expires_at = 0`
+      assert.deepStrictEqual([yield* steps, yield* hasOldIndex, yield* steps], [[true], false, []])
+    }).pipe(Effect.provide(makeOperatorLayer())),
+  120_000
 )

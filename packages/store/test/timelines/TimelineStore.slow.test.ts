@@ -1,11 +1,13 @@
 import { assert, layer } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { type Post, visibilities, type Visibility } from "@rookery/domain/posts/Post"
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
+import { int8s } from "../../src/db/Statement.ts"
 import { importPosts } from "../../src/graph/BulkImport.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { TimelineStore } from "../../src/timelines/TimelineStore.ts"
@@ -237,5 +239,82 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       ], 2)
       assert.deepStrictEqual(newest.get(ann!.id), [followersOnly.id, repost.id])
       assert.deepStrictEqual(newest.get(bob!.id), [])
+    }))
+})
+
+layer(Database.makeLayer(), { excludeTestServices: true })("TimelineStore with remote authors", (it) => {
+  const remoteBit = 512n << 12n
+  const rounds = 300
+  /** What each author writes in a round, in this order. */
+  const kinds = ["public", "unlisted", "followers", "message", "public group", "private group"]
+
+  /** A reader who follows 20 authors. The authors post in turn, so their rows are spread over the table. */
+  const followingAuthors = Effect.fnUntraced(function*(owner: bigint) {
+    const sql = yield* SqlClient.SqlClient
+    const reader = yield* Database.account()
+    const authors = Array.from({ length: 20 }, () => Database.newId() | owner)
+    const first = Snowflake.floorAt(Date.now() - 3_600_000) + owner
+    yield* sql.withTransaction(Effect.all([
+      sql`SET LOCAL session_replication_role = replica`,
+      sql`
+        WITH made AS (
+          INSERT INTO accounts (id, shard, username, username_key)
+          SELECT id, 1, 'a' || id, 'a' || id FROM unnest(${int8s(authors)}) id RETURNING id, no
+        ), writing AS (INSERT INTO authors (account, no) SELECT id, no FROM made), followed AS (
+          INSERT INTO follows (follower, follower_no, follower_shard, followee, followee_no, active)
+          SELECT ${reader.id}, ${reader.no}, 1, id, no, true FROM made
+        )
+        INSERT INTO posts (id, author, author_no, visibility, parts, content, text)
+        SELECT ${first}::bigint + (n::bigint << 22) + no, id, no, ('{0,1,2,3,0,3}'::int[])[n % 6 + 1],
+          CASE WHEN n % 6 >= 4 THEN '{"group": "7"}'::jsonb END, is_remote(id)::int, repeat('x', 300)
+        FROM generate_series(0, ${rounds * kinds.length - 1}::int) n, made ORDER BY 1`
+    ]))
+    yield* sql`VACUUM ANALYZE posts`
+    const kindsOf = (ids) => new Set(ids.map((id) => kinds[Number((id - first) >> 22n) % kinds.length]))
+    return { author: authors[0], first, kindsOf, reader: reader.id }
+  })
+
+  it.effect("finds their posts like those of own authors, though a public one enters only one index by author", () =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const timelines = yield* TimelineStore
+      yield* sql`SELECT gossip_enable('{a,b}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[], '[]')`
+      const conditions = yield* sql<{ text: string }>`
+        SELECT pg_get_expr(indpred, indrelid) AS text FROM pg_index
+        WHERE indrelid = 'posts'::regclass AND pg_get_indexdef(indexrelid, 1, true) = 'author'`
+      const rowsRead = sql`
+        SELECT sum(pg_stat_get_xact_tuples_fetched(oid) + CASE relkind WHEN 'r' THEN pg_stat_get_xact_tuples_returned(oid) ELSE 0 END)::int AS count
+        FROM pg_class WHERE relname LIKE 'posts\\_%'`
+      const [own, remote] = yield* Effect.forEach(
+        [0n, remoteBit],
+        Effect.fnUntraced(function*(owner) {
+          const { author, first, kindsOf, reader } = yield* followingAuthors(owner)
+          const load = Database.withBuffers(timelines.loadWindows([{ reader, since: first }], 800, 200))
+          const [[before], [[window], buffers], [after]] = yield* sql.withTransaction(
+            Effect.all([rowsRead, load, rowsRead])
+          )
+          assert.strictEqual(after.count, before.count, "indexes alone give the window")
+          const entries = EntryBytes.entriesOf(window.entries).map(({ id }) => id)
+          const home = yield* timelines.homePage(reader, { ...all, limit: 800 })
+          assert.deepStrictEqual(entries, home.map(({ id }) => id))
+          const forFollowers = new Set(["public", "unlisted", "followers"])
+          assert.deepStrictEqual(kindsOf(entries), forFollowers)
+          assert.deepStrictEqual(
+            kindsOf((yield* timelines.newestOf([{ author, since: 0n }], 20)).get(author)),
+            forFollowers
+          )
+          const query = { ...all, limit: 20, excludeReplies: false, excludeReposts: false, includePrivate: false }
+          for (const shownTo of [undefined, { viewer: undefined }]) {
+            const page = yield* timelines.authorPage(author, { ...query, shownTo })
+            assert.deepStrictEqual(kindsOf(page), new Set(["public", "unlisted", "public group"]))
+          }
+          const [{ indexes }] = yield* sql`
+          SELECT ${sql.literal(conditions.map(({ text }) => `(${text})::int`).join(" + "))} AS indexes
+          FROM posts WHERE author = ${author} ORDER BY id LIMIT 1`
+          return { buffers, indexes }
+        })
+      )
+      assert.strictEqual(remote.indexes, 1)
+      assert.isAtMost(remote.buffers, 2 * own.buffers)
     }))
 })

@@ -3,7 +3,7 @@ import type { Sql } from "../Statement.ts"
 
 /** A change of a large table. The database alone says how far it is, so any process can go on after a crash. */
 export interface Change {
-  /** Such as `index posts_for_followers`. */
+  /** Such as `index posts_in_thread`. */
   readonly name: string
   /** The table whose size decides how long it takes. */
   readonly source: string

@@ -2,6 +2,7 @@
  * Builds an index concurrently. Postgres cannot do that for a partitioned table. So each partition gets its index
  * first, and the index of the table then only adopts these.
  */
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { lockMillis } from "../../archive/Partitions.ts"
@@ -14,7 +15,10 @@ export interface Definition {
   readonly table: string
   /** From `USING` on, exactly as `pg_get_indexdef` writes it: the archive copies an index under another name. */
   readonly shape: string
-  /** An index to drop once this one is complete. This one must serve the statements of earlier releases too. */
+  /**
+   * An index to drop once this one is complete, and no process of the previous release runs. After a rollback, the
+   * remaining indexes must serve that release.
+   */
   readonly replaces?: string
 }
 
@@ -22,6 +26,14 @@ const isComplete = (sql: SqlClient.SqlClient, { name, replaces }: Definition): S
   Effect.map(
     sql`SELECT FROM pg_index WHERE indexrelid = to_regclass(${name}) AND indisvalid
       AND to_regclass(${replaces ?? null}::text) IS NULL`,
+    (rows) => rows.length > 0
+  )
+
+/** A process of the previous release uses the replaced index, and may even build it again. */
+const mustKeepReplaced = (sql: SqlClient.SqlClient, { replaces }: Definition): Sql<boolean> =>
+  Effect.map(
+    sql`SELECT WHERE to_regclass(${replaces ?? null}::text) IS NOT NULL
+      AND NOT processes_have_level(${FeatureLevels.current}::int)`,
     (rows) => rows.length > 0
   )
 
@@ -45,7 +57,8 @@ const inspect = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { shape, t
 const finish = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, index: Definition) {
   for (const { name } of (yield* inspect(sql, index)).broken) yield* sql.unsafe(`DROP INDEX ${name}`)
   yield* sql.unsafe(`CREATE INDEX IF NOT EXISTS ${index.name} ON ${index.table} ${index.shape}`)
-  if (index.replaces !== undefined) yield* sql.unsafe(`DROP INDEX IF EXISTS ${index.replaces}`)
+  if (index.replaces === undefined || (yield* mustKeepReplaced(sql, index))) return
+  yield* sql.unsafe(`DROP INDEX IF EXISTS ${index.replaces}`)
 })
 
 /** The first lock stops autovacuum, and no request waits for it. Writers wait for the second. */
@@ -59,6 +72,7 @@ const finishBesideTraffic = (sql: SqlClient.SqlClient, index: Definition): Sql<b
 
 const step = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, index: Definition, run: Maintenance.Run) {
   if (yield* isComplete(sql, index)) return true
+  if (yield* mustKeepReplaced(sql, index)) return false
   const { broken, missing } = yield* inspect(sql, index)
   for (const { name } of broken) yield* run(`DROP INDEX CONCURRENTLY ${name}`)
   const isPartitioned = missing[0]?.name !== index.table

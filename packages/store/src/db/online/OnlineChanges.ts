@@ -6,10 +6,10 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as ClearedMessages from "../../notifications/ClearedMessages.ts"
 import * as NotificationRanges from "../../notifications/Ranges.ts"
-import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
 import * as EarlyReplies from "../../posts/EarlyReplies.ts"
 import * as ReplyLookups from "../../replies/ReplyLookups.ts"
 import * as TopReplies from "../../replies/TopReplies.ts"
+import * as AuthorIndexes from "../../timelines/AuthorIndexes.ts"
 import * as Exclusions from "../../trends/Exclusions.ts"
 import * as Blockers from "../Blockers.ts"
 import type { Sql } from "../Statement.ts"
@@ -22,11 +22,6 @@ const all: ReadonlyArray<Change> = [
     name: "replicated_rows_unnumbered",
     table: "replicated_rows",
     shape: `USING btree (changed_at) WHERE ("position" = 0)`
-  }),
-  IndexBuild.of({
-    name: "posts_for_followers",
-    table: "posts",
-    shape: `USING btree (author, id DESC) WHERE ((deleted_at IS NULL) AND ${reachesFollowersInCatalog})`
   }),
   ...Exclusions.indexes.map(IndexBuild.of),
   IndexBuild.of({ name: "for_you_less_of_post", table: "for_you_less", shape: "USING btree (post_id)" }),
@@ -72,7 +67,9 @@ const all: ReadonlyArray<Change> = [
     name: "notifications_of_sender",
     table: "notifications",
     shape: "USING btree (((from_account + 0)), ((object * ((kind > 1))::integer))) WHERE (filtered OR (NOT dismissed))"
-  })
+  }),
+  // These come last, since a replacement waits for the end of a rolling upgrade.
+  ...AuthorIndexes.indexes.map(IndexBuild.of)
 ]
 
 /** Between two steps, so that they never keep a server busy. */

@@ -12,6 +12,7 @@ import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql } from "../../db/Statement.ts"
 import { isPerson } from "../../groups/GroupSql.ts"
 import { isOpen } from "../../posts/AudienceSql.ts"
+import { isOwnRow } from "../../timelines/AuthorIndexes.ts"
 
 export const statuses = ["active", "pending", "unconfirmed", "suspended"] as const
 
@@ -69,7 +70,7 @@ const newestPosts = (condition: string, limit: number, order: string = "id DESC"
 
 /** With a plain equality, the planner may filter a whole archived month in the order of its primary key. */
 const newestPostsOf = (author: string, condition: string = "true"): string =>
-  newestPosts(`author = ANY(ARRAY[${author}]) AND ${condition}`, postsOfAccountMax, "author, id DESC")
+  newestPosts(`author = ANY(ARRAY[${author}]) AND ${isOwnRow} AND ${condition}`, postsOfAccountMax, "author, id DESC")
 
 /** Ignores case, invisible characters, and look-alike forms such as mathematical letters. */
 const folded = (
