@@ -1,5 +1,5 @@
 /** Tests an app that spreads its accounts over three cells. `ROOKERY_FIRST_USES` sets the size of its crowd. */
-import { assert, inject, it } from "@effect/vitest"
+import { assert, inject, it, vi } from "@effect/vitest"
 import * as Webhooks from "@rookery/cluster/admin/Webhooks"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Archive from "@rookery/store/archive/Archive"
@@ -192,7 +192,14 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
   ]
   const events = receiver.events().length
   const written = ({ follows, likes, people, posts }) => [people, follows, posts, likes].map((one) => one.written)
+  const ask = vi.spyOn(east!.running()!.replication.links, "ask")
   assert.deepStrictEqual(written(yield* run(lines)), [9, 8, 9, 18])
+  // Each post is looked for in its author's cell: once for its reply, and "step0" and "step8" once for their likes.
+  const sought = ask.mock.calls.filter(([, kind]) => kind === "app-import-find")
+    .flatMap(([, , data]) => JSON.parse(new TextDecoder().decode(data)).items)
+  ask.mockRestore()
+  assert.isNotEmpty(sought)
+  assert.isAtMost(sought.length, 10)
   assert.isAbove(Math.min(...yield* sizes("cook")), 0)
   // "soup" is a post that the west has from the API.
   assert.deepStrictEqual(written(yield* run([...lines, post("tasty", "bob", { in_reply_to: "soup" })])), [0, 0, 1, 0])

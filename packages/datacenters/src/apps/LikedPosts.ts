@@ -14,6 +14,9 @@ import * as RestrictionsLive from "../restrictions/RestrictionsLive.ts"
 import * as StateRequests from "../rows/StateRequests.ts"
 import type { Linked } from "../Topology.ts"
 
+/** Each owner takes a connection to the database, which the cell's requests need too. */
+const ownersAtOnce = 4
+
 export const makeKeep = Effect.fnUntraced(function*(topology: Linked) {
   const sql = yield* SqlClient.SqlClient
   const { datacenters } = topology
@@ -28,17 +31,19 @@ export const makeKeep = Effect.fnUntraced(function*(topology: Linked) {
       "NotCaughtUp",
       ({ message }) => unanswered(topology, owner, message)
     )
+  const fetch = Effect.fnUntraced(function*(owner: number, ids: ReadonlyArray<PostId>) {
+    for (const some of Array.chunksOf(ids, postsMax)) {
+      const { changes } = yield* StateRequests.ask(topology, owner, { ids: some })
+      const positions = changes[0]?.senderPositions
+      if (positions !== undefined) yield* catchUp(owner, positions)
+      yield* apply(sql, settings, owner, changes, { confirmed: true, wanted: some })
+    }
+  })
   return Effect.fnUntraced(function*(likes: ReadonlyArray<Act>) {
     const ids = int8s(likes.map(({ post }) => post))
     const missing = yield* sql<{ id: PostId }>`
       SELECT id FROM unnest(${ids}) AS id WHERE is_remote(id) EXCEPT SELECT id FROM posts WHERE id = ANY(${ids})`
-    for (const [owner, all] of Map.groupBy(missing.map(({ id }) => id), (id) => ownerOf(datacenters, id)!)) {
-      for (const some of Array.chunksOf(all, postsMax)) {
-        const { changes } = yield* StateRequests.ask(topology, owner, { ids: some })
-        const positions = changes[0]?.senderPositions
-        if (positions !== undefined) yield* catchUp(owner, positions)
-        yield* apply(sql, settings, owner, changes, { confirmed: true, wanted: some })
-      }
-    }
+    const byOwner = Map.groupBy(missing.map(({ id }) => id), (id) => ownerOf(datacenters, id)!)
+    yield* Effect.forEach(byOwner, ([owner, own]) => fetch(owner, own), { concurrency: ownersAtOnce, discard: true })
   })
 })

@@ -1,12 +1,14 @@
 /** What a message costs its sender and its receiver, and when the receiver refuses to apply it. */
 import { assert, it } from "@effect/vitest"
+import { importEdges } from "@rookery/store/graph/BulkImport"
 import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
+import { expectFollowers } from "../../src/apps/ImportAnswers.ts"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import { positionsSql } from "../../src/restrictions/PositionStore.ts"
 import * as Retention from "../../src/rows/Retention.ts"
-import { account, accountAt, follow, makeDatacenters, post, replicateAll, takeOutgoing } from "./GossipFixture.ts"
+import { account, accountAt, changeRelation, follow, makeDatacenters, post, replicateAll, takeOutgoing } from "./GossipFixture.ts"
 
 /** The south is sparse, and has a follower of the northern author. */
 const start = Effect.gen(function*() {
@@ -56,6 +58,38 @@ it.live("nothing is applied ahead of its sender's restrictions, also if a failov
     yield* sql`UPDATE replicated_cursors SET complete_to = 6`
     assert.deepStrictEqual(yield* applyNext, { behind: ["sanctions"] })
     assert.lengthOf(yield* sql`SELECT FROM posts`, 1)
+  })))
+
+it.live("an import's follows begin together, and only those with a block or an end are settled one by one", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const [north, south] = yield* makeDatacenters(2)
+    const ann = yield* account(north, "ann")
+    const fans = yield* Effect.forEach(Array(12).keys(), (i) => account(south, `fan${i}`))
+    const [blocked, gone, ...staying] = fans
+    yield* replicateAll([north, south])
+    const [sql, gossip] = yield* north.run(Effect.all([SqlClient.SqlClient, GossipStore]))
+    const edges = fans.map(({ id }) => ({ follower: id, followee: ann.id }))
+    yield* expectFollowers(sql, edges)
+    yield* changeRelation(north, ann, blocked, { _tag: "Block", blocked: true })
+    yield* south.run(importEdges(edges))
+    yield* follow(south, gone, ann, false)
+    yield* sql`DELETE FROM gossip_marks`
+
+    const changes = (yield* takeOutgoing(south)).map(({ change }) => change)
+    const [applied, [settled]] = yield* sql.withTransaction(Effect.andThen(
+      sql`SET LOCAL track_functions = 'pl'`,
+      Effect.all([
+        gossip.apply(1, changes),
+        sql`SELECT calls::int FROM pg_stat_xact_user_functions WHERE funcname = 'gossip_settle'`
+      ])
+    ))
+    assert.strictEqual(settled.calls, 2)
+    const ids = staying.map(({ id }) => id)
+    assert.sameMembers((yield* sql`SELECT follower FROM follows WHERE active`.values).flat(), ids)
+    assert.sameMembers(applied.relationsChanged, [ann.id, ...ids])
+    assert.deepStrictEqual(yield* sql`SELECT sum(followers_elsewhere)::int FROM authors`.values, [[ids.length]])
+    assert.deepStrictEqual(yield* sql`SELECT key FROM gossip_marks`.values, [[ann.id]])
+    assert.isEmpty(yield* sql`SELECT FROM notifications WHERE NOT dismissed`)
   })))
 
 it.live("reading the positions does not look at each replicated table", () =>
