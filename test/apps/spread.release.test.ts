@@ -184,7 +184,7 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
     ...more
   })
   const lines = [
-    ...ids.map((id) => ({ type: "person", id, username: id, locked: true, custom: { id } })),
+    ...ids.map((id) => ({ type: "person", id, username: id, locked: true, custom: { id }, created_at: "2020-01-01" })),
     ...ids.slice(1).map((follower) => ({ type: "follow", follower, followee: "cook0" })),
     ...ids.map((author, n) => post(`step${n}`, author, n === 0 ? {} : { in_reply_to: `step${n - 1}` })),
     ...ids.flatMap((id) => [like(id, "step0"), like(id, "step8", { emoji: "🎉" })]),

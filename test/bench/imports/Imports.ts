@@ -26,10 +26,10 @@ const secondsMax = 2
 
 const linesOf = (people: number, random: Seeded.Seeded): ReadonlyArray<object> => {
   const posts = people * each.posts
-  const now = Date.now()
+  const start = Date.now() - historyMillis
   const person = (): number => random.int(people)
   return [
-    ...Arrays.makeBy(people, (id) => ({ type: "person", id, username: `person${id}` })),
+    ...Arrays.makeBy(people, (id) => ({ type: "person", id, username: `person${id}`, created_at: new Date(start) })),
     ...Arrays.makeBy(people * each.follows, () => {
       const follower = person()
       return { type: "follow", follower, followee: (follower + 1 + random.int(people - 1)) % people }
@@ -39,7 +39,7 @@ const linesOf = (people: number, random: Seeded.Seeded): ReadonlyArray<object> =
       id,
       author: person(),
       text: Words.text(random),
-      created_at: new Date(now - historyMillis * (1 - id / posts)),
+      created_at: new Date(start + historyMillis * id / posts),
       ...id > 0 && random.chance(replyShare) && { in_reply_to: id - 1 - random.int(Math.min(id, recentPosts)) }
     })),
     ...Arrays.makeBy(people * each.likes, () => ({ type: "like", person: person(), post: random.int(posts) }))
@@ -100,9 +100,11 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   return {
     tables: [{ title: `An import of ${lines.length} lines`, columns: Record.values(columns), rows }],
     charts: [],
-    goals: single === undefined ? [] : runs.filter((one) => one !== single).map(({ cells, seconds }) =>
-      atMost(`time of an import into ${cells} cells, relative to one`, seconds / single.seconds, secondsMax)
-    ),
+    goals: single === undefined ?
+      [] :
+      runs.filter((one) => one !== single).map(({ cells, seconds }) =>
+        atMost(`time of an import into ${cells} cells, relative to one`, seconds / single.seconds, secondsMax)
+      ),
     data: runs
   }
 })

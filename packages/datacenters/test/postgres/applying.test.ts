@@ -8,7 +8,17 @@ import { expectFollowers } from "../../src/apps/ImportAnswers.ts"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import { positionsSql } from "../../src/restrictions/PositionStore.ts"
 import * as Retention from "../../src/rows/Retention.ts"
-import { account, accountAt, changeRelation, follow, makeDatacenters, post, replicateAll, takeOutgoing } from "./GossipFixture.ts"
+import {
+  account,
+  accountAt,
+  changeRelation,
+  follow,
+  idOf,
+  makeDatacenters,
+  post,
+  replicateAll,
+  takeOutgoing
+} from "./GossipFixture.ts"
 
 /** The south is sparse, and has a follower of the northern author. */
 const start = Effect.gen(function*() {
@@ -58,6 +68,23 @@ it.live("nothing is applied ahead of its sender's restrictions, also if a failov
     yield* sql`UPDATE replicated_cursors SET complete_to = 6`
     assert.deepStrictEqual(yield* applyNext, { behind: ["sanctions"] })
     assert.lengthOf(yield* sql`SELECT FROM posts`, 1)
+  })))
+
+it.live("an imported post whose row would expire at once costs no row, no fan-out and no request", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const { announce, gossip, sql } = yield* start
+    const daysAgo = (days) => idOf(0, Date.now() - days * 86_400_000)
+    // Rows expire only in a datacenter that knows an account of their age.
+    yield* sql`INSERT INTO accounts (id, shard, username, username_key, remote) VALUES (${
+      daysAgo(99)
+    }, 1, 'old', 'old', true)`
+    const [change] = yield* announce
+    const [ancient, old, recent, delayed] = [50, 5, 0.5, 5].map(daysAgo)
+    const imported = [ancient, old, recent].map((id) => ({ ...change, id, imported: true }))
+    const applied = yield* gossip.apply(0, [...imported, { ...change, id: delayed }])
+    assert.isEmpty(applied.unknownOldPosts)
+    assert.sameMembers(applied.fanout.posts.map(({ id }) => id), [delayed, recent])
+    assert.deepStrictEqual(yield* sql`SELECT id FROM posts ORDER BY id`.values, [[delayed], [recent]])
   })))
 
 it.live("an import's follows begin together, and only those with a block or an end are settled one by one", () =>
