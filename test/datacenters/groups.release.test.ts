@@ -1,6 +1,7 @@
 /** Groups whose members, moderators and authors are in other datacenters than the group. */
 import { assert, it } from "@effect/vitest"
 import * as TrendsElsewhere from "@rookery/datacenters/discovery/TrendsElsewhere"
+import * as ScanStore from "@rookery/datacenters/gossip/ScanStore"
 import * as Expiry from "@rookery/datacenters/rows/Expiry"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { SearchStore } from "@rookery/store/search/SearchStore"
@@ -175,6 +176,8 @@ const story = Effect.gen(function*() {
   const damage = `PERFORM set_config('rookery.quiet', 'on', true); DELETE FROM posts WHERE id = ${question.id};
     UPDATE posts SET parts = NULL WHERE id = ${reply.id}`
   yield* rows(east, `DO $$ BEGIN ${damage}; END $$`)
+  // Stands for the mark that a restore or an upgrade leaves.
+  yield* east.run(Effect.flatMap(ScanStore.make, (store) => store.noteLoss()))
   yield* becomes("the rows in the east", Effect.map(rows(east, live), idsOf), history)
 
   yield* ann.groups("DELETE", `/${id}/members/${ben.id}`)

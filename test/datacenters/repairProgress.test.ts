@@ -7,12 +7,10 @@ import * as Deployment from "./inProcess/Deployment.ts"
 import { query } from "./inProcess/People.ts"
 import { until } from "./People.ts"
 
-const farStep = 1_000_000
-
-it.live("the full scan continues after a restart, and starts anew after a noted loss", () => {
+it.live("a restart keeps the progress of repair, and a noted loss starts a full scan", () => {
   let rounds = 0
   const aroundRounds = (name, round) =>
-    name === "repair-all:west" ? Effect.tap(round, Effect.sync(() => rounds++)) : round
+    name === "repair-recent:west" ? Effect.tap(round, Effect.sync(() => rounds++)) : round
   return Effect.gen(function*() {
     const { all: [east] } = yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 1, datacenters: 2 })
     const withStore = (use) => east.command(() => Effect.flatMap(ScanStore.make, use))
@@ -29,12 +27,16 @@ it.live("the full scan continues after a restart, and starts anew after a noted 
       return yield* withStore((store) => store.take(1))
     })
 
+    // A scan that has ended keeps its last step.
+    const farStep = 1_000_000
+    const ended = (progress) => ({ ...progress, step: farStep, unsettled: [], isLossSuspected: false })
     const first = yield* runAndStop
-    yield* withStore((store) => store.save(1, { ...first, step: farStep }))
+    yield* withStore((store) => store.save(1, ended(first)))
     const second = yield* runAndStop
-    assert.isAbove(second.step, farStep)
+    assert.strictEqual(second.step, farStep)
+    assert.isAbove(second.recentTick, first.recentTick)
 
-    yield* withStore((store) => Effect.andThen(store.save(1, second), store.noteLoss()))
+    yield* withStore((store) => Effect.andThen(store.save(1, ended(second)), store.noteLoss()))
     assert.isBelow((yield* runAndStop).step, farStep)
   }).pipe(Effect.provideService(Jobs.AroundRounds, aroundRounds))
 }, 240_000)

@@ -159,7 +159,8 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "gossip-apply:DATACENTER": "applies them",
     "gossip-waiting:DATACENTER": "applies those that have waited for restrictions",
     "repair-recent:DATACENTER": "compares recent records",
-    "repair-all:DATACENTER": "gradually compares all records",
+    "repair-older:DATACENTER": "gradually compares older records",
+    "repair-all:DATACENTER": "compares all records after a sign of a loss",
     "replicated-tables:DATACENTER": "copies tables without an owner",
     "remote-search-text:DATACENTER": "fetches texts for the search index"
   },

@@ -27,8 +27,15 @@ export interface Counted {
 const hasAnyOf = (texts: ReadonlyArray<string>) => ({ query }: Pick<Row, "query">): boolean =>
   texts.some((text) => query.includes(text))
 
-/** The comparisons of `postgres/Repair.ts` with their setting, and the check in `gossip/ScanStore.ts`. */
-const isRepair = hasAnyOf(["AS looked, count(*)", ") found WHERE asked", "enable_bitmapscan", "AS loss_marks"])
+/** The reads of `postgres/Repair.ts` and `postgres/Scan.ts` with their setting, and the check in `gossip/ScanStore.ts`. */
+const isRepair = hasAnyOf([
+  "AS looked, count(*)",
+  ") found WHERE asked",
+  "WITH spans AS",
+  "AS recipients",
+  "enable_bitmapscan",
+  "AS loss_marks"
+])
 
 /** The copy of counters in `rows/AccountRanks.ts` runs every five minutes, and so would fall into only some measurements. */
 const isRare = hasAnyOf(["followers_elsewhere = c.followers", "AND remote AND NOT gone ORDER BY id"])

@@ -46,7 +46,15 @@ const periodic = [
 export type Periodic = typeof periodic[number]
 
 /** Repair would hide what replication forgets. The others would only cost time. */
-const never = ["repair-recent", "repair-all", "remote-expiry", "gossip-tombstones", "home-check", "cache-audit"]
+const never = [
+  "repair-recent",
+  "repair-older",
+  "repair-all",
+  "remote-expiry",
+  "gossip-tombstones",
+  "home-check",
+  "cache-audit"
+]
 
 /** The change log is read only when all has settled, so that it cannot stand in for a missing message. */
 const held = new Set(["change-log", ...settling.flatMap(([, ...jobs]) => jobs), ...periodic, ...never])

@@ -12,6 +12,8 @@ export const names = ["toAll", "toOne", "poll", "tables", "repair", "fetch"]
 const channelsOfRequests = {
   "table-changes": "tables",
   "digest": "repair",
+  "shared-digest": "repair",
+  "changed-posts": "repair",
   "facts": "repair",
   "followed-posts": "repair",
   "content": "fetch",

@@ -22,11 +22,11 @@ export interface GossipSettings {
   readonly rowMillis: number | undefined
   /** Age at which tombstones expire. */
   readonly tombstoneMillis: number
-  /** Pause between two comparisons of recent records, for each origin. */
+  /** The length of a tick of repair (RepairRanges.ts). */
   readonly repairMillis: number
   /**
-   * Pause between two steps of the full scan, for each origin. The fast one is for the scan after a crash, or after a
-   * link was down. A scan that finds nothing pauses longer (FullScan.ts).
+   * Pause between two steps of a full scan (FullScan.ts), for each origin. The fast one is for the scan after a crash, or
+   * after a link was down.
    */
   readonly fullScanMillis: number
   readonly fastFullScanMillis: number

@@ -1,60 +1,74 @@
-/** What both loops of repair know about one origin: how far they are, and whether they may rest. */
-import { Effect, Semaphore, type Types } from "effect"
+/** What the loops of repair know about one origin: how far they are, and whether changes may have been lost. */
+import { leadMillis } from "@rookery/store/ids/IdSource"
+import { Clock, Effect, Semaphore, type Types } from "effect"
 import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import type { GossipRange } from "./GossipStore.ts"
 import * as MissedPosts from "./MissedPosts.ts"
 import * as Repair from "./Repair.ts"
-import { turnSteps } from "./RepairRanges.ts"
+import { rangesAt } from "./RepairRanges.ts"
 import type { Progress, ScanStore } from "./ScanStore.ts"
+import type { SharedReads } from "./SharedReads.ts"
 
-export interface ScanState {
+export interface Deps {
   readonly context: GossipContext
   readonly listener: ApplyListener
   readonly store: ScanStore
+  readonly reads: SharedReads
+}
+
+export interface ScanState extends Deps {
   readonly origin: number
   readonly name: string
-  /** Allows one comparison at a time, so that the two loops do not fetch the same records. */
+  /** Allows one repair at a time, so that two loops do not fetch the same records. */
   readonly turn: Semaphore.Semaphore
   readonly progress: Types.Mutable<Progress>
-  /** `since` of the link for which the progress holds. With another value, a fast round is due. */
+  /** `since` of the link for which the progress holds. With another value, a fast scan is due. */
   upSince: number | undefined
   isLoaded: boolean
 }
 
-export const make = (context: GossipContext, listener: ApplyListener, store: ScanStore, origin: number): ScanState => ({
-  context,
-  listener,
-  store,
-  origin,
-  name: nameOf(context, origin),
-  turn: Semaphore.makeUnsafe(1),
-  progress: {
-    rounds: 0,
-    step: 0,
-    fastSteps: 0,
-    unsettled: [],
-    cleanSteps: 0,
-    isVerified: false,
-    lossMarks: ""
-  },
-  upSince: undefined,
-  isLoaded: false
-})
+/** The time of new ids. */
+export const idTime = Effect.zipWith(Clock.currentTimeMillis, leadMillis, (time, lead) => time + lead)
 
-/** Ends the rest, or postpones it. */
-export const suspectLoss = ({ progress }: ScanState): void => {
-  progress.cleanSteps = 0
-  progress.isVerified = false
-}
+export const rangesNow = (context: GossipContext, origin: number) =>
+  Effect.zipWith(idTime, leadMillis, (now, lead) => rangesAt(context, origin, now, lead))
 
-/** Whether all records were compared since the last sign of a loss. The ids of a full scan cover `days`. */
-export const isResting = ({ progress }: ScanState, days: number): boolean =>
-  progress.cleanSteps >= (progress.isVerified ? turnSteps : Math.max(days, turnSteps))
+export const make = (deps: Deps, origin: number) =>
+  Effect.map(idTime, (now): ScanState => {
+    const tick = Math.floor(now / deps.context.settings.repairMillis)
+    return {
+      ...deps,
+      origin,
+      name: nameOf(deps.context, origin),
+      turn: Semaphore.makeUnsafe(1),
+      progress: {
+        recentTick: tick,
+        olderTick: tick,
+        changesTick: tick,
+        step: 0,
+        unsettled: [],
+        isFast: false,
+        isLossSuspected: false,
+        lossMarks: ""
+      },
+      upSince: undefined,
+      isLoaded: false
+    }
+  })
 
-export const readLossMarks = ({ context: { links }, name, origin, store }: ScanState) =>
-  Effect.zipWith(store.lossMarks(origin), links.streamId?.(name) ?? Effect.succeed(""), (own, stream) => own + stream)
+/** Makes a full scan follow. */
+export const suspectLoss = ({ progress }: ScanState): void => void (progress.isLossSuspected = true)
+
+const readLossMarks = ({ context: { links }, name, origin, reads }: ScanState) =>
+  Effect.zipWith(reads.lossMarks, links.streamId?.(name) ?? Effect.succeed(""), (of, stream) => of(origin) + stream)
+
+export const watchLossMarks = (state: ScanState) =>
+  Effect.map(readLossMarks(state), (lossMarks) => {
+    if (lossMarks !== state.progress.lossMarks) suspectLoss(state)
+    state.progress.lossMarks = lossMarks
+  })
 
 /** Continues where the last runner stopped, unless changes may have been lost since. Only the first call reads. */
 export const load = (state: ScanState) =>
@@ -62,7 +76,8 @@ export const load = (state: ScanState) =>
     if (state.isLoaded) return
     const saved = yield* state.store.take(state.origin)
     const { connected, since } = state.context.links.state(state.name)
-    if (saved !== undefined && connected && saved.lossMarks === (yield* readLossMarks(state))) {
+    if (connected) state.progress.lossMarks = yield* readLossMarks(state)
+    if (saved?.lossMarks === state.progress.lossMarks && connected) {
       Object.assign(state.progress, saved)
       state.upSince = since
     }
@@ -72,7 +87,7 @@ export const load = (state: ScanState) =>
 /** The shard moves to another runner only after the save. */
 const saveMillisMax = 1_000
 
-/** Saves the progress for the next runner, unless a fast round is due. */
+/** Saves the progress for the next runner, unless a fast scan is due. */
 export const save = (state: ScanState): Effect.Effect<void> =>
   Effect.suspend(() => {
     const { connected, since } = state.context.links.state(state.name)
@@ -107,17 +122,17 @@ export const fetchMissedPosts = (state: ScanState, from: bigint, to: bigint) => 
 }
 
 /**
- * Compares and repairs. A change that is still on its way also makes a range differ, so only a difference that outlasts
- * a short wait counts as a loss. Returns the milliseconds that it has waited.
+ * Repairs the ranges that still differ after a short wait. A change that is on its way also makes a range differ, and
+ * must not count as a loss.
  */
-export const compare = Effect.fnUntraced(
-  function*(state: ScanState, pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) {
-    const suspects = yield* state.turn.withPermits(1)(Repair.suspects(pass, ranges))
-    if (suspects.length === 0) return 0
-    const waitMillis = state.context.settings.graceMillis / 5
-    yield* Effect.sleep(waitMillis)
-    const second = { ...newPass(state), isSecondLook: true }
-    yield* suspecting(state, second, state.turn.withPermits(1)(Repair.compare(second, suspects)))
-    return waitMillis
-  }
-)
+export const confirm = Effect.fnUntraced(function*(state: ScanState, suspects: ReadonlyArray<GossipRange>) {
+  if (suspects.length === 0) return
+  yield* Effect.sleep(state.context.settings.graceMillis / 5)
+  const pass = { ...newPass(state), isSecondLook: true }
+  yield* suspecting(state, pass, state.turn.withPermits(1)(Repair.compare(pass, suspects)))
+  if (pass.asks >= pass.asksMax) suspectLoss(state)
+})
+
+/** Compares ranges of a tick through the shared scans. Returns the small ranges that differ. */
+export const suspects = (state: ScanState, ranges: ReadonlyArray<GossipRange>) =>
+  Repair.suspects({ ...newPass(state), reads: state.reads, asksMax: Infinity }, ranges)

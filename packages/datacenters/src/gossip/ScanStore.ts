@@ -7,17 +7,16 @@ import { SqlClient } from "effect/sql"
 import { gossipKinds } from "./GossipTypes.ts"
 
 const Progress = Schema.Struct({
-  /** Rounds of comparing recent records. */
-  rounds: Schema.Int,
-  /** The next step of the full scan. */
+  /** The last tick whose recent ranges were compared, and likewise for the older ranges and the list of changed posts. */
+  recentTick: Schema.Int,
+  olderTick: Schema.Int,
+  changesTick: Schema.Int,
+  /** The next step of the full scan, and the kinds that it still compares. Without any, it has ended. */
   step: Schema.Int,
-  /** Remaining steps of the fast round, and the kinds that it still compares. */
-  fastSteps: Schema.Int,
   unsettled: Schema.Array(Schema.Literals(gossipKinds)),
-  /** Steps at normal speed since the last sign of a loss. */
-  cleanSteps: Schema.Int,
-  /** Whether digests of all records have been the same since that sign. */
-  isVerified: Schema.Boolean,
+  isFast: Schema.Boolean,
+  /** Whether another full scan must follow. */
+  isLossSuspected: Schema.Boolean,
   /** A text that changes whenever changes may have been lost. */
   lossMarks: Schema.String
 })
@@ -52,22 +51,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           row?.isRecent ? Option.getOrUndefined(decode(JSON.parse(row.value))) : undefined
       ),
     /**
-     * Returns a text that changes with a restore, a restart or failover of Postgres, `noteLoss`, a refused message, and
-     * an upgrade of this runner, of all processes here, or of the origin.
+     * Returns a text for each origin. It changes with a restore, a restart or failover of Postgres, `noteLoss`, a refused
+     * message, and an upgrade of this runner, of all processes here, or of the origin.
      */
-    lossMarks: (origin: number) =>
+    lossMarks: () =>
       Effect.map(
-        sql<{ loss_marks: string }>`
+        sql<{ loss_marks: string; levels: Record<number, number> | null }>`
           SELECT jsonb_build_array(
             ${sql.literal(Moments.millisOf("restoredAt"))}, extract(epoch FROM pg_postmaster_start_time()),
             ${sql.literal(Moments.millisOf("changesLostAt"))}, (SELECT max(id) FROM gossip_refused),
             (SELECT max(migration_id) FROM rookery_migrations),
-            ${FeatureLevels.current}::int, (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels()),
-            (SELECT level FROM datacenter_levels WHERE number = ${origin})
-          )::text AS loss_marks`,
-        ([row]) => row!.loss_marks
+            ${FeatureLevels.current}::int, (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels())
+          )::text AS loss_marks, (SELECT jsonb_object_agg(number, level) FROM datacenter_levels) AS levels`,
+        ([row]) => (origin: number): string => `${row!.loss_marks} ${row!.levels?.[origin]}`
       ),
-    /** Ends the rest of all full scans, on whichever runner they run. */
+    /** Starts a full scan of each origin, on whichever runner repairs. */
     noteLoss: () => Effect.asVoid(Moments.record(sql, "changesLostAt"))
   })
 })

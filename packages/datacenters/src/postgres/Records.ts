@@ -1,20 +1,55 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
-import { groupOf, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
+import { groupOf, isInGroup, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import type { SqlClient, Statement } from "effect/sql"
-import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
+import type { GossipKind } from "../gossip/GossipTypes.ts"
 import { kinds } from "../messages/ReplicatedChange.ts"
+
+/** Which datacenters compare a record with its origin. */
+export const reaches = {
+  all: 0,
+  /** Those in `askers`. */
+  askers: 1,
+  /** All that are not sparse, those in `askers`, and from their `rowsFrom` on those with a follower of `author`. */
+  keepers: 2
+} as const
+
+/** A `GossipRange` as SQL. */
+export interface Bounds {
+  readonly from: Statement.Fragment
+  readonly to: Statement.Fragment
+  readonly deletedAfter: Statement.Fragment
+  readonly withAllDirect: boolean
+}
 
 /** How to find the records of a kind, and how to turn them into changes. */
 interface Source {
   /** The number of the change's kind, or SQL for it. */
   readonly kind: number | string
   readonly payload: string
-  /**
-   * Selects all rows of the range, so that a limit bounds the work. Each has `key`, `other`, `state`, and `asked`:
-   * whether the comparison includes it. The row `r` has the columns for the change.
-   */
-  readonly rows: (sql: SqlClient.SqlClient, range: GossipRange) => Statement.Fragment
+  /** Selects the `Columns` of all rows within the bounds, whatever their origin, so that a limit bounds the work. */
+  readonly rows: (sql: SqlClient.SqlClient, bounds: Bounds) => Statement.Fragment
 }
+
+/** All values are SQL. */
+interface Columns {
+  readonly key: string
+  readonly other?: string
+  readonly state: string
+  readonly origin?: string
+  /** One of `reaches`, or NULL for a row that nobody compares. */
+  readonly reach: number | string
+  readonly askers?: string
+  readonly author?: string
+  /** What the payload is made from. */
+  readonly r?: string
+}
+
+const select = (
+  sql: SqlClient.SqlClient,
+  { askers = "NULL", author = "NULL", key, origin = `home_of(${key})`, other = "0", r = "r", reach, state }: Columns
+) =>
+  sql.literal(`SELECT ${key} AS key, (${other})::bigint AS other, (${state})::bigint AS state, ${origin} AS origin,
+    ${reach} AS reach, (${askers})::smallint[] AS askers, (${author})::bigint AS author, ${r} AS r`)
 
 /**
  * The last arguments of `gossip_post` for a row of posts. Each is a single index lookup. The caller passes them, so
@@ -31,63 +66,54 @@ const postPayload =
     partsOf("r")
   }) || gossip_group(r.parts) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
 
-/**
- * Condition: the asker keeps the live post `p`. Both sides must select the same posts, so it leaves out posts that the
- * asker keeps for reasons which the origin does not know, such as a followed hashtag or the members of a group.
- */
-const isKept = (sql: SqlClient.SqlClient, { asker, rowsFrom }: GossipRange, post: string): Statement.Fragment => {
-  if (rowsFrom === undefined) return sql`true`
-  const [p, there] = [sql.literal(post), sql`${asker}::smallint`]
-  const group = sql.literal(groupOf(post))
-  return sql`(${there} IN (home_of(${p}.reply_to), home_of(${p}.repost_of), home_of(${p}.conversation), home_of(${group}))
-    OR ${p}.id >= ${rowsFrom} AND ${group} IS NULL AND EXISTS (
-      SELECT FROM follows f WHERE f.followee = ${p}.author AND f.active AND home_of(f.follower) = ${there} OFFSET 0)
-    OR EXISTS (SELECT FROM jsonb_array_elements(${p}.mentions) m WHERE home_of((m->>'id')::bigint) = ${there})
-    OR EXISTS (SELECT FROM quotes k WHERE k.post_id = ${p}.id AND home_of(k.quoted) = ${there} OFFSET 0)) IS TRUE`
-}
+export const mentioned = (post: string): string =>
+  `ARRAY(SELECT home_of((m->>'id')::bigint) FROM jsonb_array_elements(${post}.mentions) m)`
 
-const isInGroup = (sql: SqlClient.SqlClient, post: string): Statement.Fragment =>
-  sql.literal(`(${groupOf(post)} IS NOT NULL)`)
+/**
+ * The sparse datacenters that keep a live post. Both sides must select the same posts, so this leaves out reasons which
+ * the origin does not know, such as a followed hashtag or the members of a group.
+ */
+const keepersOf = (post: string) => ({
+  askers: `ARRAY[home_of(${post}.reply_to), home_of(${post}.repost_of), home_of(${post}.conversation),
+    home_of(${groupOf(post)})] || ${mentioned(post)}
+    || ARRAY(SELECT home_of(k.quoted) FROM quotes k WHERE k.post_id = ${post}.id)`,
+  author: `CASE WHEN NOT ${isInGroup(post)} THEN ${post}.author END`
+})
+
+/** A post that does not meet `condition` reaches only the datacenters of the people that it mentions. */
+const keepersIf = (condition: string, post: string) => ({
+  ...keepersOf(post),
+  reach: `CASE WHEN ${condition} THEN ${reaches.keepers} ELSE ${reaches.askers} END`,
+  askers: `CASE WHEN ${condition} THEN ${keepersOf(post).askers} ELSE ${mentioned(post)} END`
+})
 
 /** The state of the live post `r`. It shows where a process of an earlier version has dropped the group. */
-const stateOf = (sql: SqlClient.SqlClient): Statement.Fragment =>
-  sql`(version + (${isInGroup(sql, "r")}::int::bigint << 32))`
+const liveState = `version + (${isInGroup("r")}::int::bigint << 32)`
 
-/** Live direct posts are compared only with datacenters of mentioned people, their tombstones with all. */
-const posts = (
-  sql: SqlClient.SqlClient,
-  range: GossipRange
-) => {
-  const { deletedAfter, from, origin, to } = range
-  return sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN ${
-    stateOf(sql)
-  } ELSE -1 END::bigint AS state,
-        home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN ${sql.literal(isOpenToFollowers())}
-          AND ${isKept(sql, range, "r")}
-          ELSE millis_of(deleted_at) >= ${BigInt(Math.floor(deletedAfter))} END AS asked, r
-      FROM posts r WHERE id >= ${from} AND id < ${to}`
+/** Live direct posts have a kind of their own. Their tombstones are compared here, with all datacenters. */
+const posts: Source["rows"] = (sql, { deletedAfter, from, to }) => {
+  const columns = select(sql, {
+    ...keepersOf("r"),
+    key: "id",
+    state: `CASE WHEN deleted_at IS NULL THEN ${liveState} ELSE -1 END`,
+    reach: `CASE WHEN deleted_at IS NULL AND ${isOpenToFollowers()} THEN ${reaches.keepers}
+      WHEN millis_of(deleted_at) >= tombstones_from THEN ${reaches.all} END`
+  })
+  return sql`${columns} FROM posts r, (SELECT ${deletedAfter} AS tombstones_from) given WHERE id >= ${from} AND id < ${to}`
 }
 
 /** Posts of private groups are stored as direct posts. */
-const direct = (sql: SqlClient.SqlClient, range: GossipRange) => {
-  const { asker, from, origin, to, withAllDirect = false } = range
-  return sql`SELECT id AS key, 0::bigint AS other, ${stateOf(sql)} AS state, home_of(id) = ${origin}::smallint
-      AND (${withAllDirect} OR ${isInGroup(sql, "r")} AND ${isKept(sql, range, "r")} OR EXISTS (
-        SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
+const direct: Source["rows"] = (sql, { from, to, withAllDirect }) => {
+  const reach = withAllDirect ? { reach: reaches.all } : keepersIf(isInGroup("r"), "r")
+  return sql`${select(sql, { ...reach, key: "id", state: liveState })}
       FROM posts r WHERE id >= ${from} AND id < ${to} AND ${sql.literal(isMessageOrInPrivateGroup())}
         AND deleted_at IS NULL`
 }
 
 /** Posts with a quote or a link. A process of an earlier version stores a post without them. */
-const references = (
-  sql: SqlClient.SqlClient,
-  range: GossipRange
-) => {
-  const { asker, from, origin, to, withAllDirect = false } = range
-  return sql`SELECT post_id AS key, 0::bigint AS other, x.state,
-        home_of(post_id) = ${origin}::smallint AND ${isKept(sql, range, "(p.r)")}
-          AND (${sql.literal(isOpenToFollowers("(p.r)"))} OR ${withAllDirect} OR EXISTS (
-          SELECT FROM jsonb_array_elements((p.r).mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, p.r
+const references: Source["rows"] = (sql, { from, to, withAllDirect }) => {
+  const reach = keepersIf(`${withAllDirect} OR ${isOpenToFollowers("(p.r)")}`, "(p.r)")
+  return sql`${select(sql, { ...reach, key: "x.post_id", state: "x.state", r: "p.r" })}
       FROM (
         SELECT post_id, quoted # coalesce((SELECT link FROM post_links l WHERE l.post_id = q.post_id), 0) AS state FROM quotes q
         UNION ALL SELECT post_id, link FROM post_links l WHERE NOT EXISTS (SELECT FROM quotes q WHERE q.post_id = l.post_id)
@@ -96,65 +122,78 @@ const references = (
 }
 
 /** The datacenter that owns an account keeps a record of its deletion in `accounts_gone`. */
-const accounts = (
-  sql: SqlClient.SqlClient,
-  { from, origin, to }: GossipRange
-) => sql`SELECT id AS key, 0::bigint AS other, gossip_version AS state, home_of(id) = ${origin}::smallint AND gossip_version > 0 AS asked,
-        CASE WHEN r.gone THEN gossip_gone(id, gossip_version) ELSE gossip_account(r) END AS made
-      FROM accounts r WHERE id >= ${from} AND id < ${to}
-      UNION ALL
-      SELECT id, 0, version, home_of(id) = ${origin}::smallint, gossip_gone(id, version) FROM accounts_gone
-      WHERE id >= ${from} AND id < ${to}`
+const accounts: Source["rows"] = (sql, { from, to }) => {
+  const present = select(sql, {
+    key: "id",
+    state: "gossip_version",
+    reach: `CASE WHEN gossip_version > 0 THEN ${reaches.all} END`,
+    r: "CASE WHEN a.gone THEN gossip_gone(id, gossip_version) ELSE gossip_account(a) END"
+  })
+  const gone = select(sql, { key: "id", state: "version", reach: reaches.all, r: "gossip_gone(id, version)" })
+  return sql`${present} FROM accounts a WHERE id >= ${from} AND id < ${to}
+      UNION ALL ${gone} FROM accounts_gone WHERE id >= ${from} AND id < ${to}`
+}
 
 /** Adds a column to a state, to show where a process of an earlier version has dropped reactions. */
 const withReactions = (state: string, column: "emoji" | "reactions"): string =>
   `(${state}) # coalesce(hashtextextended(${column}::text, 0), 0)`
 
 /** A sparse asker keeps only the reports about its own posts. */
-const postCounts = (
-  sql: SqlClient.SqlClient,
-  { asker, from, origin, rowsFrom, to }: GossipRange
-) => sql`SELECT post_id AS key, 0::bigint AS other, ${sql.literal(withReactions("version", "reactions"))} AS state,
-        datacenter = ${origin}::smallint
-        AND (${rowsFrom === undefined} OR home_of(post_id) = ${asker}::smallint) AS asked, r
-      FROM post_counts_elsewhere r WHERE post_id >= ${from} AND post_id < ${to}`
+const postCounts: Source["rows"] = (sql, { from, to }) => {
+  const columns = select(sql, {
+    key: "post_id",
+    state: withReactions("version", "reactions"),
+    origin: "datacenter",
+    reach: reaches.keepers,
+    askers: "ARRAY[home_of(post_id)]"
+  })
+  return sql`${columns} FROM post_counts_elsewhere r WHERE post_id >= ${from} AND post_id < ${to}`
+}
 
-const accountCounts = (
-  sql: SqlClient.SqlClient,
-  { from, origin, to }: GossipRange
-) => sql`SELECT account AS key, 0::bigint AS other, version AS state, home_of(account) = ${origin}::smallint AS asked, r
+const accountCounts: Source["rows"] = (
+  sql,
+  { from, to }
+) => sql`${select(sql, { key: "account", state: "version", reach: reaches.all })}
       FROM account_counts r WHERE account >= ${from} AND account < ${to}`
 
 /** Polls of direct posts are not compared, since they are rare and end soon. */
-const polls = (
-  sql: SqlClient.SqlClient,
-  range: GossipRange
-) => {
-  const { from, origin, to, withAllDirect = false } = range
-  return sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
-        SELECT FROM posts p WHERE p.id = r.post_id AND p.deleted_at IS NULL
-          AND (${withAllDirect} OR ${sql.literal(isOpenToFollowers("p"))} OR ${isInGroup(sql, "p")}) AND ${
-            isKept(sql, range, "p")
-          }) AS asked, r
-      FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`
+const polls: Source["rows"] = (sql, { from, to, withAllDirect }) => {
+  const columns = select(sql, {
+    ...keepersOf("p"),
+    key: "r.post_id",
+    state: "r.version",
+    reach: `CASE WHEN p.id IS NOT NULL AND (${withAllDirect} OR ${isOpenToFollowers("p")} OR ${isInGroup("p")})
+      THEN ${reaches.keepers} END`
+  })
+  return sql`${columns} FROM polls r
+      LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = r.post_id AND deleted_at IS NULL LIMIT 1) p ON true
+      WHERE r.post_id >= ${from} AND r.post_id < ${to}`
 }
 
-/** Selects pairs whose first side belongs to the origin and whose second side belongs to the asker. */
+/** Selects pairs. The datacenter of `writer` is their origin, and only that of `reader` compares them. */
 const pairs =
   (
     table: string,
-    [writer, other]: readonly [string, string],
-    [one, two]: readonly [string, string],
+    [writer, reader]: readonly [string, string],
+    [key, other]: readonly [string, string],
     state: string,
     exists: string
-  ) =>
-  (sql: SqlClient.SqlClient, { asker, from, origin, to }: GossipRange) => sql`SELECT ${sql.literal(one)} AS key, ${
-    sql.literal(two)
-  } AS other, ${sql.literal(state)} AS state, ${sql.literal(exists)}
-        AND home_of(${sql.literal(writer)}) = ${origin}::smallint AND home_of(${
-          sql.literal(other)
-        }) = ${asker}::smallint AS asked, r
-      FROM ${sql.literal(table)} r WHERE bucket >= ${Number(from)} AND bucket < ${Number(to)}`
+  ): Source["rows"] =>
+  (sql, { from, to }) => {
+    const columns = select(sql, {
+      key,
+      other,
+      state,
+      origin: `home_of(${writer})`,
+      reach: `CASE WHEN ${exists} THEN ${reaches.askers} END`,
+      askers: `ARRAY[home_of(${reader})]`
+    })
+    return sql`${columns} FROM ${sql.literal(table)} r WHERE bucket >= ${from} AND bucket < ${to}`
+  }
+
+/** Condition: somebody in the datacenter `there` follows the record's `author`. */
+export const isFollowedIn = (there: string): string =>
+  `EXISTS (SELECT FROM follows f WHERE f.followee = author AND f.active AND home_of(f.follower) = ${there} OFFSET 0)`
 
 const edge = ["follower", "followee"] as const
 const active = "version * 2 + active::int"
@@ -171,7 +210,7 @@ export const sources: Readonly<Record<GossipKind, Source>> = {
     payload: `${postPayload} || gossip_references(r.id, r.version, r.visibility)`.replaceAll("r.", "(r)."),
     rows: references
   },
-  accounts: { kind: kinds.Account, payload: "made", rows: accounts },
+  accounts: { kind: kinds.Account, payload: "r", rows: accounts },
   counts: { kind: kinds.Counts, payload: "gossip_counts(r)", rows: postCounts },
   accountCounts: {
     kind: kinds.AccountCounts,

@@ -5,10 +5,12 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect, Layer } from "effect"
+import { Sharding } from "effect/cluster"
 import * as Datacenters from "../../src/Datacenters.ts"
 import type { ApplyListener } from "../../src/gossip/ApplyListener.ts"
 import { defaults, type GossipContext } from "../../src/gossip/GossipContext.ts"
 import type { GossipStore } from "../../src/gossip/GossipStore.ts"
+import * as RepairLoop from "../../src/gossip/RepairLoop.ts"
 import type { Progress } from "../../src/gossip/ScanStore.ts"
 import { type IncomingMessage, Links } from "../../src/links/DatacenterLinks.ts"
 import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
@@ -19,8 +21,8 @@ import { complete } from "../../src/rows/Retention.ts"
 
 export const names = ["east", "west"] as const
 
-export const topology = (own: number): Datacenters.Datacenters =>
-  Datacenters.make(names.map((name, i) => ({ name, machines: { first: i * 10, last: i * 10 + 9 } })), names[own]!)
+export const topology = (own: number, all: ReadonlyArray<string> = names): Datacenters.Datacenters =>
+  Datacenters.make(all.map((name, i) => ({ name, machines: { first: i * 10, last: i * 10 + 9 } })), all[own]!)
 
 let sequence = 0
 /** Returns an id owned by the east (0) or the west (1). */
@@ -73,11 +75,16 @@ export const store = (methods: Partial<GossipStore["Service"]>): GossipStore["Se
 
 export const noListener: ApplyListener = { onApplied: () => Effect.void }
 
-export const make = (links: LinksMemory.Network, own: number, gossip: Partial<GossipStore["Service"]> = {}) =>
+export const make = (
+  links: LinksMemory.Network,
+  own: number,
+  gossip: Partial<GossipStore["Service"]> = {},
+  all: ReadonlyArray<string> = names
+) =>
   Effect.gen(function*() {
     const context: GossipContext = {
-      datacenters: topology(own),
-      links: Context.get(yield* Layer.build(Layer.fresh(links.layer(names[own]!))), Links),
+      datacenters: topology(own, all),
+      links: Context.get(yield* Layer.build(Layer.fresh(links.layer(all[own]!))), Links),
       gossip: store(gossip),
       copies: Context.get(
         yield* Layer.build(Layer.fresh(RemotePostCacheMemory.layer(RemotePostCache.defaults))),
@@ -110,6 +117,23 @@ export const applied = () => {
   return { apply, calls }
 }
 
+/** The methods of a store that compute digests, for records whose digests `of` gives. */
+export const digestsOf = (of) => ({
+  digest: (range) => Effect.sync(() => of(range)),
+  scan: (spans) => Effect.sync(() => spans.map(of).map((digest) => () => digest)),
+  changedPosts: () => Effect.succeed([]),
+  placeholders: () => Effect.succeed([]),
+  keys: () => Effect.succeed([])
+})
+
+/** Returns the loops of repair, which a test runs as the runner does that gets their shard. */
+export const repairLoops = Effect.fnUntraced(function*(context, progress = scanStore()) {
+  let loops
+  const sharding = Sharding.Sharding.of({ registerSingleton: (_, run) => Effect.sync(() => loops = run) } as never)
+  yield* Effect.provideService(RepairLoop.start(context, noListener, progress), Sharding.Sharding, sharding)
+  return loops
+})
+
 /** Keeps the progress of repair in memory. */
 export const scanStore = () => {
   const saved = new Map<number, Progress>()
@@ -123,7 +147,10 @@ export const scanStore = () => {
         saved.delete(origin)
         return progress
       }),
-    lossMarks: () => Effect.sync(() => `${losses} `),
+    lossMarks: () => Effect.sync(() => {
+      const marks = `${losses} `
+      return () => marks
+    }),
     noteLoss: () => Effect.sync(() => void losses++)
   }
 }

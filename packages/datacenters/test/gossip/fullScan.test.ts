@@ -1,12 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Fiber } from "effect"
-import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
 import { defaults } from "../../src/gossip/GossipContext.ts"
 import { buckets, type GossipDigest, type GossipRange } from "../../src/gossip/GossipStore.ts"
 import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
-import * as RepairLoop from "../../src/gossip/RepairLoop.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
@@ -17,30 +15,25 @@ const isEverything = ({ from, to }: GossipRange) =>
 
 /**
  * Returns the loops of the west, which a test starts as a runner does that gets their shard, and the parts that
- * they have compared. Both sides agree on each part. `whole` is the west's digest of all records of the kind `of`.
+ * their full scans have compared. Both sides agree on each part. `whole` is the west's digest of all records of the kind `of`.
  */
 const makeScan = Effect.fnUntraced(function*(whole: () => GossipDigest, of = "blocks") {
   yield* TestClock.setTime(Date.now())
   const links = LinksMemory.make(GossipFixture.names)
   const compared: Array<GossipRange> = []
   const west = yield* GossipFixture.make(links, 1, {
+    ...GossipFixture.digestsOf(() => same),
     digest: (range) => Effect.sync(() => {
       if (isEverything(range)) return range.kind === of ? whole() : same
       compared.push(range)
       return same
-    }),
-    placeholders: () => Effect.succeed([])
+    })
   })
-  yield* OwnerAnswers.start(yield* GossipFixture.make(links, 0, { digest: () => Effect.succeed(same) }))
-  const runs: Array<Effect.Effect<void>> = []
-  const sharding = Sharding.Sharding.of({
-    registerSingleton: (_: string, run: Effect.Effect<void>) => Effect.sync(() => void runs.push(run))
-  } as never)
+  yield* OwnerAnswers.start(yield* GossipFixture.make(links, 0, GossipFixture.digestsOf(() => same)))
   // Each runner ends as in a crash, without saving its progress.
-  const store = { ...GossipFixture.scanStore(), save: () => Effect.void }
-  yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener, store), Sharding.Sharding, sharding)
+  const loops = yield* GossipFixture.repairLoops(west, { ...GossipFixture.scanStore(), save: () => Effect.void })
   return {
-    start: Effect.forkScoped(Effect.all(runs, { concurrency: "unbounded" })),
+    start: Effect.forkScoped(loops),
     partsOf: (kind: string) => compared.filter((range) => range.kind === kind).map(({ from }) => from),
     forget: () => void (compared.length = 0)
   }
@@ -52,7 +45,7 @@ const seconds = (count: number) =>
   })
 
 describe("the full scan", () => {
-  it.effect("runs one fast round whenever a runner takes over after a crash, and then continues slowly", () =>
+  it.effect("runs one fast round whenever a runner takes over after a crash, and then ends", () =>
     Effect.scoped(Effect.gen(function*() {
       const { forget, partsOf, start } = yield* makeScan(() => ({ ...same, isWhole: false }))
       for (let time = 0; time < 2; time++) {
@@ -65,7 +58,7 @@ describe("the full scan", () => {
         yield* seconds(120)
         forget()
         yield* TestClock.adjust(defaults.fullScanMillis * 10)
-        assert.deepStrictEqual([partsOf("blocks").length, partsOf("likes").length], [10, 10])
+        assert.deepStrictEqual([partsOf("blocks").length, partsOf("likes").length], [0, 0])
         yield* Fiber.interrupt(fiber)
       }
     })))
@@ -77,7 +70,7 @@ describe("the full scan", () => {
       yield* seconds(4)
       assert.lengthOf(partsOf("blocks"), 1)
       yield* TestClock.adjust(defaults.fullScanMillis * 10)
-      assert.lengthOf(partsOf("blocks"), 11)
+      assert.lengthOf(partsOf("blocks"), 1)
     })))
 
   it.effect("goes back day by day while old posts differ", () =>

@@ -10,12 +10,13 @@ import * as ScanStore from "../../src/gossip/ScanStore.ts"
 import { datacenter } from "./GossipFixture.ts"
 
 const progress: ScanStore.Progress = {
-  rounds: 3,
+  recentTick: 3,
+  olderTick: 2,
+  changesTick: 3,
   step: 70,
-  fastSteps: 9,
   unsettled: ["likes"],
-  cleanSteps: 0,
-  isVerified: false,
+  isFast: true,
+  isLossSuspected: false,
   lossMarks: `["a"]`
 }
 
@@ -51,10 +52,10 @@ it.live("the marks of a loss change with each event that can lose changes, and o
         })`
     }
     for (const [name, event] of Object.entries(events)) {
-      const before = yield* store.lossMarks(1)
-      assert.strictEqual(yield* store.lossMarks(1), before)
+      const before = (yield* store.lossMarks())(1)
+      assert.strictEqual((yield* store.lossMarks())(1), before)
       yield* event
-      assert.notStrictEqual(yield* store.lossMarks(1), before, name)
+      assert.notStrictEqual((yield* store.lossMarks())(1), before, name)
     }
   }))
 
@@ -63,7 +64,7 @@ it.live("the marks hold the runner's own level, also while an earlier release st
     const [sql, store] = [yield* SqlClient.SqlClient, yield* ScanStore.make]
     const expiresAt = BigInt(Date.now() + 600_000)
     yield* sql`INSERT INTO machine_leases (machine, holder, expires_at) VALUES (18, 'earlier/2', ${expiresAt})`
-    assert.include(JSON.parse(yield* store.lossMarks(1)), FeatureLevels.current)
+    assert.include(JSON.parse((yield* store.lossMarks())(1).match(/\[.*]/)[0]), FeatureLevels.current)
   }))
 
 it.live("an applier notes a loss if the one before it never stopped, and only then", () =>

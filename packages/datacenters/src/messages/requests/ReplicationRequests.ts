@@ -1,16 +1,22 @@
 /**
- * Requests of a datacenter's runners to the owner of the data, in another datacenter. There are four kinds: digests (to
- * compare ranges of records), changes, contents (PostContentCodec.ts) and edit histories (PostHistoryCodec.ts).
+ * Requests of a datacenter's runners to the owner of the data, in another datacenter: for digests (to compare ranges of
+ * records), changes, contents (PostContentCodec.ts) and edit histories (PostHistoryCodec.ts).
  */
 import { Schema } from "effect"
 import type { Datacenters } from "../../Datacenters.ts"
 import * as GossipMessage from "../GossipMessage.ts"
-import { Id } from "../JsonMessage.ts"
+import { Id, kind, Post } from "../JsonMessage.ts"
 import type { Positions } from "../Positions.ts"
 import type { ReplicatedChange } from "../ReplicatedChange.ts"
 
 /** Names of the requests in their NATS subjects. */
-export const names = { digest: "digest", facts: "facts", content: "content", history: "history" } as const
+export const names = {
+  digest: "digest",
+  sharedDigest: "shared-digest",
+  facts: "facts",
+  content: "content",
+  history: "history"
+} as const
 
 /** Most ranges and most ids in one request. */
 export const rangesMax = 64
@@ -50,6 +56,22 @@ const Digest = Schema.Struct({
 export const DigestAnswer = Schema.fromJsonString(
   Schema.Struct({ digests: Schema.Array(Digest).check(Schema.isMaxLength(rangesMax)) })
 )
+
+/** Most posts in an answer to `changedPosts`. That is some 300 kB. */
+export const changedPostsMax = 10_000
+
+/**
+ * Lists the posts that the owner has edited or deleted in the last `millis`, apart from changes that may still be on
+ * their way. An item has the fields of a `ChangedPost`. `isWhole` is false if there were too many.
+ */
+export const changedPosts = kind("changed-posts", {
+  millis: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 365 * 86_400_000 }))
+}, {
+  posts: Schema.Array(Schema.Tuple([Post, Schema.NullOr(Schema.Int), Schema.Boolean])).check(
+    Schema.isMaxLength(changedPostsMax)
+  ),
+  isWhole: Schema.Boolean
+})
 
 const Ids = Schema.Array(Id).check(Schema.isMaxLength(idsMax))
 export const ChangesRequest = Schema.fromJsonString(Schema.Union([
