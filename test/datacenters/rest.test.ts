@@ -11,16 +11,17 @@ import * as Fronts from "./inProcess/Fronts.ts"
 import * as People from "./People.ts"
 
 /** Four of them read the change log, one for each front. */
-const statementsPerSecondMax = 20
+const statementsPerSecondMax = 40
 /** Eight of them are probes. */
-const requestsPerSecondMax = 18
+const requestsPerSecondMax = 28
 
-/** Counts by the rounds of the check for work, since a slow machine slows all loops alike. */
+/** Counts by the rounds of the check for work, since a slow machine slows all loops alike. They cover a tick of repair. */
 const costOfRest = Effect.fnUntraced(function*(seen) {
   seen.statements = []
   seen.checks = seen.requests.length = 0
-  yield* People.until("five checks in each cell", Effect.sync(() => seen.checks), (checks) => checks >= 20)
+  yield* People.until("15 checks in each cell", Effect.sync(() => seen.checks), (checks) => checks >= 60)
   const perSecond = ({ length }) => length / (seen.checks / 4)
+  console.log("COST", perSecond(seen.statements), perSecond(seen.requests), seen.statements.filter((s) => s.includes("scanned_spans")).length)
   return { statements: perSecond(seen.statements), requests: perSecond(seen.requests) }
 })
 
@@ -59,10 +60,8 @@ it.live("four idle cells do little, and a write wakes the sender and the polls",
   const { network, requests } = Channels.make()
   const seen = { statements: [], requests, checks: 0 }
   let isChecking = true
-  const aroundRounds = (name, round) => {
-    if (name.startsWith("repair-")) return Effect.void
-    return name === "work-check" ? Effect.suspend(() => isChecking ? (seen.checks++, round) : Effect.void) : round
-  }
+  const aroundRounds = (name, round) =>
+    name === "work-check" ? Effect.suspend(() => isChecking ? (seen.checks++, round) : Effect.void) : round
   return Effect.gen(function*() {
     const { all } = yield* Deployment.make({
       postgresUrl: inject("postgresUrl"),

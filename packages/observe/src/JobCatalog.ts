@@ -142,7 +142,8 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "stamps-expire": "resumes regular polls of a datacenter that is silent",
     "owner-requests": "fetches missing accounts and old posts",
     "remote-posts": "delivers remote posts to public timelines",
-    "remote-prefetch": "prefetches popular remote posts"
+    "remote-prefetch": "prefetches popular remote posts",
+    "repair-placement": "checks whether one runner can repair from all datacenters"
   },
   "One runner at a time, with several datacenters": {
     "change-feed-send": "tells other datacenters which posts have changed",
@@ -159,6 +160,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "gossip-apply:DATACENTER": "applies them",
     "gossip-waiting:DATACENTER": "applies those that have waited for restrictions",
     "repair-recent:DATACENTER": "compares recent records",
+    "repair-hourly:DATACENTER": "compares relations and counters",
     "repair-older:DATACENTER": "gradually compares older records",
     "repair-all:DATACENTER": "compares all records after a sign of a loss",
     "replicated-tables:DATACENTER": "copies tables without an owner",

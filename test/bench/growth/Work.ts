@@ -27,14 +27,20 @@ export interface Counted {
 const hasAnyOf = (texts: ReadonlyArray<string>) => ({ query }: Pick<Row, "query">): boolean =>
   texts.some((text) => query.includes(text))
 
-/** The reads of `postgres/Repair.ts` and `postgres/Scan.ts` with their setting, and the check in `gossip/ScanStore.ts`. */
+/** The reads of `postgres/Repair.ts` and `postgres/Scan.ts` with their setting, and the checks in `gossip/ScanStore.ts`. */
 const isRepair = hasAnyOf([
   "AS looked, count(*)",
   ") found WHERE asked",
-  "WITH spans AS",
-  "AS recipients",
+  "scanned_spans",
+  "ORDER BY c.created_at, c.id",
+  "c.is_needed",
+  "listed_polls",
+  "poll_version FROM",
+  "AND gossip_version =",
   "enable_bitmapscan",
-  "AS loss_marks"
+  "AS loss_marks",
+  "AS import_marks",
+  "AS repairs_on_one"
 ])
 
 /** The copy of counters in `rows/AccountRanks.ts` runs every five minutes, and so would fall into only some measurements. */

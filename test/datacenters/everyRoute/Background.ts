@@ -48,6 +48,7 @@ export type Periodic = typeof periodic[number]
 /** Repair would hide what replication forgets. The others would only cost time. */
 const never = [
   "repair-recent",
+  "repair-hourly",
   "repair-older",
   "repair-all",
   "remote-expiry",

@@ -14,6 +14,7 @@ const channelsOfRequests = {
   "digest": "repair",
   "shared-digest": "repair",
   "changed-posts": "repair",
+  "poll-versions": "repair",
   "facts": "repair",
   "followed-posts": "repair",
   "content": "fetch",

@@ -5,8 +5,8 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
-import { leadMillis } from "@rookery/store/ids/IdSource"
-import { Clock, Effect } from "effect"
+import { idTime } from "@rookery/store/ids/IdSource"
+import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import type { Followed } from "../rows/LocalInterests.ts"
@@ -18,9 +18,7 @@ const fetchOf = Effect.fnUntraced(
   function*(pass: Pass, followed: Followed, from: bigint, to: bigint) {
     const { context, listener, origin } = pass
     // The announcements of younger posts may still be on their way.
-    const lostBelow = Snowflake.floorAt(
-      (yield* Clock.currentTimeMillis) + (yield* leadMillis) - context.settings.graceMillis
-    )
+    const lostBelow = Snowflake.floorAt((yield* idTime) - context.settings.graceMillis)
     const limit = ReadRequests.postsMax
     for (let maxId: bigint | undefined = to; maxId !== undefined;) {
       const { ids }: typeof ReadRequests.followed.answer.Type = yield* DatacenterCalls.ask(

@@ -29,6 +29,15 @@ export type RequestError = AskError | WrongAnswer | StoreError
 const request = <T>(context: GossipContext, owner: number, kind: string, codec: Schema.Codec<T, string>, value: T) =>
   context.links.ask(nameOf(context, owner), kind, JsonMessage.encode(codec, value), askMillis).pipe(Waits.on("cells"))
 
+const wrong = (context: GossipContext, owner: number, reason: string): WrongAnswer =>
+  new WrongAnswer({ datacenter: nameOf(context, owner), reason })
+
+const ask = <Q, A>(context: GossipContext, owner: number, kind: JsonMessage.RequestKind<Q, A>, value: Q) =>
+  Effect.flatMap(
+    request(context, owner, kind.name, kind.request, value),
+    (data) => Effect.mapError(JsonMessage.decode(kind.answer, data), (reason) => wrong(context, owner, reason))
+  )
+
 export const rangeOf = ({ deletedAfter, from, kind, rowsFrom, to }: GossipRange): ReplicationRequests.Range => ({
   kind: gossipKinds.indexOf(kind),
   from: String(from),
@@ -45,19 +54,21 @@ export const digests = (
   name: string = ReplicationRequests.names.digest
 ) =>
   Effect.gen(function*() {
-    const data = yield* request(context, origin, name, ReplicationRequests.DigestRequest, {
-      ranges: ranges.map(rangeOf)
-    })
-    const reason = (problem: string) => new WrongAnswer({ datacenter: nameOf(context, origin), reason: problem })
-    const { digests: answered } = yield* Effect.mapError(
-      JsonMessage.decode(ReplicationRequests.DigestAnswer, data),
-      reason
-    )
+    const kind = { name, request: ReplicationRequests.DigestRequest, answer: ReplicationRequests.DigestAnswer }
+    const { digests: answered } = yield* ask(context, origin, kind, { ranges: ranges.map(rangeOf) })
     if (answered.length !== ranges.length) {
-      return yield* reason("the number of digests differs from the number of ranges")
+      return yield* wrong(context, origin, "the number of digests differs from the number of ranges")
     }
     return answered.map(({ count, hash, isWhole }) => ({ count, hash: BigInt(hash), isWhole }))
   })
+
+/** Asks the origin's runner that repairs. Returns undefined while repair moves to another runner, or is that of 0.11. */
+export const ofRepair = <Q, A>(context: GossipContext, origin: number, kind: JsonMessage.RequestKind<Q, A>, value: Q) =>
+  Effect.catchIf(
+    ask(context, origin, kind, value),
+    (error) => error._tag === "LinkDown" && error.reason === "nobody",
+    () => Effect.undefined
+  )
 
 const requestChanges = (
   context: GossipContext,
@@ -71,7 +82,7 @@ const requestChanges = (
       yield* request(context, origin, ReplicationRequests.names.facts, ReplicationRequests.ChangesRequest, wanted)
     )
     if (decoded._tag === "Changes") return decoded.changes
-    return yield* new WrongAnswer({ datacenter: nameOf(context, origin), reason: decoded.reason })
+    return yield* wrong(context, origin, decoded.reason)
   })
 
 export const changesOfRange = (

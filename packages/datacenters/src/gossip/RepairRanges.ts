@@ -1,41 +1,49 @@
 /**
- * The ranges of records that repair compares, and when. Time is divided into ticks of `repairMillis`. The ranges of a
- * tick depend only on its number, so all datacenters compare the same ones at the same time, and share their scans.
- * Comments give times for the default of 15 s.
+ * The ranges of records that repair compares, and when. The origin's time is divided into ticks of `repairMillis`. The
+ * ranges of a tick depend only on its time, so all datacenters compare the same ones, and share their scans.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { GossipContext } from "./GossipContext.ts"
+import type { GossipContext, GossipSettings } from "./GossipContext.ts"
 import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
 
 export const minute = 60_000
 export const hour = 60 * minute
-const day = 24 * hour
+export const day = 24 * hour
 
-/** The owner lists the edits and deletions of these records, so they need no frequent comparison. */
-const postKinds: ReadonlyArray<GossipKind> = ["posts", "direct", "references"]
-const counterKinds: ReadonlyArray<GossipKind> = ["counts", "accountCounts", "polls"]
-const byId: ReadonlyArray<GossipKind> = [...postKinds, "accounts", ...counterKinds]
+/** Clocks that differ by at most this count as the same. */
+export const skewMillisMax = ({ graceMillis }: GossipSettings): number => graceMillis / 5
+
+/** The owner lists the changes of these records, so they need no frequent comparison. Each kind reads the post's row. */
+const listedKinds: ReadonlyArray<GossipKind> = ["posts", "direct", "references", "polls"]
+const countKinds: ReadonlyArray<GossipKind> = ["counts", "accountCounts"]
+const byId: ReadonlyArray<GossipKind> = [...listedKinds, "accounts", ...countKinds]
 const byBucket: ReadonlyArray<GossipKind> = ["follows", "answers", "blocks", "likes"]
 
 /** Busy counters differ at any moment, since they are sent only now and then. So their difference is no sign of a loss. */
-export const isCounter = ({ kind }: GossipRange): boolean => counterKinds.includes(kind)
+export const isCounter = ({ kind }: GossipRange): boolean => kind === "polls" || countKinds.includes(kind)
 
-/** One turn through the buckets takes this many steps. */
+/** One turn through the buckets takes this many steps, and 48 minutes. */
 export const turnSteps = 64
-/** A turn takes 48 minutes. */
-const ticksPerStep = 3
+const stepMillis = 45_000
 
-export const hourTicks = 240
-
-/** Each day of ids is compared once in this many ticks, which is 20 hours. */
-export const cycleTicks = 4_800
-/** Has no factor in common with `cycleTicks`. It spreads the recent days, which have most rows, over the cycle. */
+/** Each day of ids has one of this many slots, and so is compared every 20 hours. */
+const cycleSlots = 4_800
+const slotMillis = 15_000
+/** Has no factor in common with `cycleSlots`. It spreads the recent days, which have most rows, over the cycle. */
 const dayStride = 1_237
 
 /** Margin for clock differences, and for tombstones that one datacenter deletes before the other. */
 const tombstoneMarginMillis = day
 
 export type Ids = readonly [from: bigint, to: bigint]
+
+/** What a loop knows when it reaches a tick. Times are those of the origin's ids. */
+export interface Standing {
+  /** The time now. It is later than the tick while the loop catches up. */
+  readonly present: number
+  /** The last time at which posts may have changed without being in the origin's list. */
+  readonly unlistedAt: number
+}
 
 /** The ranges of records that can be compared with `origin` when new ids have the time `now`, ahead of the clock by `lead`. */
 export const rangesAt = (
@@ -45,63 +53,86 @@ export const rangesAt = (
   lead: number
 ) => {
   const { graceMillis, repairMillis, tombstoneMillis } = settings
-  const deletedAfter = now - lead - tombstoneMillis + tombstoneMarginMillis
+  // Rounded, since all askers must name the same time.
+  const deletedAfter = now - Math.round(lead / hour) * hour - tombstoneMillis + tombstoneMarginMillis
   const ranges = (kinds: ReadonlyArray<GossipKind>, [from, to]: Ids): ReadonlyArray<GossipRange> =>
     from >= to ? [] : kinds.map((kind) => ({ kind, origin, asker: own, from, to, deletedAfter }))
   const days = Math.ceil((now - Snowflake.epochMillis) / day) + 1
-  const tick = Math.floor(now / repairMillis)
-  const every = (ticks: number, due: ReadonlyArray<GossipRange>) => tick % ticks === 0 ? due : []
 
   /** The messages of younger records may still be on the way. */
   const settled = now - graceMillis
-  const idsOf = (from: number, to: number): Ids => [Snowflake.floorAt(from), Snowflake.floorAt(Math.min(to, settled))]
-  const aged = (oldest: number, newest: number): Ids => idsOf(settled - oldest, settled - newest)
+  const aged = (oldest: number, newest: number): Ids => [
+    Snowflake.floorAt(settled - oldest),
+    Snowflake.floorAt(settled - newest)
+  ]
   const bucketsOf = (step: number) => {
     const [part, width] = [BigInt(step % turnSteps), buckets / BigInt(turnSteps)]
     return ranges(byBucket, [part * width, (part + 1n) * width])
   }
 
-  /** Compares each id once more, between `ticks` and twice as many after it has settled. */
-  const again = (ticks: number) =>
-    every(ticks, ranges([...postKinds, ...counterKinds], aged(2 * ticks * repairMillis, ticks * repairMillis)))
-
-  /** For records whose changes nobody lists. */
-  const windows = (kinds: ReadonlyArray<GossipKind>) => [
-    ...ranges(kinds, aged(10 * minute, 0)),
-    ...every(4, ranges(kinds, aged(2 * hour, 10 * minute))),
-    ...every(hourTicks, ranges(kinds, aged(26 * hour, 2 * hour)))
-  ]
-
-  const dueDays: Array<Ids> = []
-  for (let due = tick % cycleTicks * dayStride % cycleTicks; due < days; due += cycleTicks) {
-    dueDays.push(idsOf(Snowflake.epochMillis + due * day, Snowflake.epochMillis + (due + 1) * day))
+  /** Numbers the periods of this length that have begun since the last tick. */
+  const begun = (period: number): ReadonlyArray<number> => {
+    const last = Math.floor((now - repairMillis) / period)
+    return Array.from({ length: Math.floor(now / period) - last }, (_, i) => last + 1 + i)
   }
+
+  /** Compares each id once: in the first period that begins at least `delay` after the id has settled. */
+  const once = (kinds: ReadonlyArray<GossipKind>, period: number, delay: number) => {
+    const newest = now % period + delay
+    return ranges(kinds, aged(newest + begun(period).length * period, newest))
+  }
+
+  /** A loop that catches up leaves out what it will repeat anyway. */
+  const isDue = (period: number, { present }: Standing): boolean =>
+    begun(period).length > 0 && present < now + Math.max(period, repairMillis)
+
+  /** Compares accounts in each period. Posts join them if they may have changed unlisted since the last one. */
+  const window = (ids: Ids, period: number, standing: Standing) => {
+    const isUnlisted = standing.unlistedAt >= now - Math.max(period, repairMillis)
+    return isDue(period, standing) ? ranges(isUnlisted ? [...listedKinds, "accounts"] : ["accounts"], ids) : []
+  }
+
+  /** Leaves out the newest hours, so that the cycle reads a post only once on its first day. */
+  const dueDays = begun(slotMillis).flatMap((slot) => {
+    const found: Array<Ids> = []
+    for (let due = slot % cycleSlots * dayStride % cycleSlots; due < days; due += cycleSlots) {
+      const from = Snowflake.epochMillis + due * day
+      found.push([Snowflake.floorAt(from), Snowflake.floorAt(Math.min(from + day, now - 5 * hour))])
+    }
+    return found
+  })
+
+  const lastDay = aged(26 * hour, 0)
 
   return {
     days,
-    /**
-     * The ids that have settled since the last tick, and those from a clock that is ahead of ours. They are compared
-     * again after a minute and after four, for late commits and for clocks that are behind.
-     */
-    recent: [
-      ...ranges([...postKinds, ...counterKinds], aged(repairMillis, 0)),
-      ...ranges(byId, [Snowflake.floorAt(now + graceMillis), Snowflake.floorAt(now + day)]),
-      ...windows(["accounts"]),
-      ...again(4),
-      ...again(16)
+    /** The ids that have settled since the last tick. Posts are compared twice more, for late commits. */
+    newest: (standing: Standing) => [
+      ...once([...listedKinds, ...countKinds], repairMillis, 0),
+      ...once(listedKinds, slotMillis, slotMillis),
+      ...once(listedKinds, slotMillis, 2 * slotMillis),
+      ...window(aged(10 * minute, 0), repairMillis, standing)
     ],
-    /** The days of ids that are part of `older`. */
+    /** Ids from a clock that is ahead. */
+    ahead: () => ranges(byId, [Snowflake.floorAt(now + graceMillis), Snowflake.floorAt(now + day)]),
+    lastHours: (standing: Standing) => window(aged(2 * hour, 10 * minute), Math.min(4 * repairMillis, hour), standing),
+    /** What is compared about once an hour. */
+    hourly: (standing: Standing) => [
+      ...begun(stepMillis).slice(-turnSteps).flatMap(bucketsOf),
+      ...once(listedKinds, hour, hour),
+      ...window(aged(26 * hour, 2 * hour), hour, standing),
+      ...isDue(hour, standing) ? ranges(countKinds, lastDay) : []
+    ],
+    /** The ids of the polls whose versions are due. */
+    duePolls: (standing: Standing): Ids | undefined => isDue(hour, standing) ? lastDay : undefined,
     dueDays,
-    /** The ranges that may take long. */
-    older: [
-      ...again(hourTicks),
-      ...every(hourTicks, ranges(counterKinds, aged(26 * hour, 0))),
-      ...every(ticksPerStep, bucketsOf(Math.floor(tick / ticksPerStep))),
-      ...dueDays.flatMap((ids) => ranges(byId, ids))
-    ],
-    /** Where to look for edits and deletions, if the origin does not list them. */
-    postWindows: () => windows(postKinds),
-    ofPost: (id: bigint) => ranges(postKinds, [id, id + 1n]),
+    ofDays: () => dueDays.flatMap((ids) => ranges(byId, ids)),
+    /** Few small ranges with these posts: one of each kind for each minute. */
+    around: (posts: ReadonlyArray<bigint>, kinds = listedKinds) => {
+      const sorted = posts.toSorted((a, b) => Number(a - b))
+      const groups = Map.groupBy(sorted, (id) => Math.floor(Snowflake.millisOf(id) / minute))
+      return [...groups.values()].flatMap((ids) => ranges(kinds, [ids[0]!, ids.at(-1)! + 1n]))
+    },
     /** One step of a full scan: one day of ids, from the newest one back, and a part of the buckets. */
     scanStep: (step: number) => [...ranges(byId, aged((step % days + 1) * day, step % days * day)), ...bucketsOf(step)],
     /** The ids of that step's day. The newest day has no upper limit, since this check is not repeated soon. */
@@ -115,3 +146,15 @@ export const rangesAt = (
 }
 
 export type Ranges = ReturnType<typeof rangesAt>
+
+/**
+ * Cuts a range at `id`, and at the five-minute marks around it. Askers with almost the same `id` then differ only in
+ * two small parts.
+ */
+export const cutAt = (range: GossipRange, id: bigint): ReadonlyArray<GossipRange> => {
+  if (id <= range.from || id >= range.to) return [range]
+  const mark = Math.floor(Snowflake.millisOf(id) / (5 * minute)) * 5 * minute
+  const cuts = new Set([Snowflake.floorAt(mark), id, Snowflake.floorAt(mark + 5 * minute)])
+  const bounds = [range.from, ...[...cuts].filter((cut) => cut > range.from && cut < range.to), range.to]
+  return bounds.slice(1).map((to, i) => ({ ...range, from: bounds[i]!, to }))
+}

@@ -1,13 +1,16 @@
 /** What the loops of repair know about one origin: how far they are, and whether changes may have been lost. */
-import { leadMillis } from "@rookery/store/ids/IdSource"
-import { Clock, Effect, Semaphore, type Types } from "effect"
+import * as Jobs from "@rookery/observe/Jobs"
+import { idTime, leadMillis } from "@rookery/store/ids/IdSource"
+import { Array, Effect, Semaphore, type Types } from "effect"
+import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
-import type { GossipRange } from "./GossipStore.ts"
+import type { GossipDigest, GossipRange } from "./GossipStore.ts"
 import * as MissedPosts from "./MissedPosts.ts"
+import * as OwnerRequests from "./OwnerRequests.ts"
 import * as Repair from "./Repair.ts"
-import { rangesAt } from "./RepairRanges.ts"
+import { cutAt, minute, rangesAt, skewMillisMax } from "./RepairRanges.ts"
 import type { Progress, ScanStore } from "./ScanStore.ts"
 import type { SharedReads } from "./SharedReads.ts"
 
@@ -29,8 +32,14 @@ export interface ScanState extends Deps {
   isLoaded: boolean
 }
 
-/** The time of new ids. */
-export const idTime = Effect.zipWith(Clock.currentTimeMillis, leadMillis, (time, lead) => time + lead)
+/** The time of the origin's new ids. */
+export const originTime = ({ progress }: ScanState) => Effect.map(idTime, (now) => now + progress.skewMillis)
+
+/** Takes in that the origin's clock is ahead of ours by `least` to `most` milliseconds. */
+export const followClock = ({ context, progress }: ScanState, least: number, most: number): void => {
+  const skew = Math.min(Math.max(progress.skewMillis, least), most)
+  progress.skewMillis = Math.abs(skew) <= skewMillisMax(context.settings) ? 0 : skew
+}
 
 export const rangesNow = (context: GossipContext, origin: number) =>
   Effect.zipWith(idTime, leadMillis, (now, lead) => rangesAt(context, origin, now, lead))
@@ -45,8 +54,12 @@ export const make = (deps: Deps, origin: number) =>
       turn: Semaphore.makeUnsafe(1),
       progress: {
         recentTick: tick,
-        olderTick: tick,
+        hourlyTick: tick,
+        daysTick: tick,
         changesTick: tick,
+        unlistedAt: 0,
+        imports: "",
+        skewMillis: 0,
         step: 0,
         unsettled: [],
         isFast: false,
@@ -61,14 +74,30 @@ export const make = (deps: Deps, origin: number) =>
 /** Makes a full scan follow. */
 export const suspectLoss = ({ progress }: ScanState): void => void (progress.isLossSuspected = true)
 
+/** More than a standby of Postgres usually lacks after a failover. */
+const rewoundMillis = 10 * minute
+
+/**
+ * Reads the origin's last lists again, and compares the posts of the last day once more, the newest first. A full scan
+ * alone would not do, since it may have to wait for an earlier one.
+ */
+export const rewind = (state: ScanState): Effect.Effect<void> =>
+  Effect.map(originTime(state), (now) => {
+    const { context: { settings }, progress } = state
+    progress.changesTick = Math.min(progress.changesTick, Math.floor((now - rewoundMillis) / settings.repairMillis))
+    progress.unlistedAt = now
+  })
+
 const readLossMarks = ({ context: { links }, name, origin, reads }: ScanState) =>
   Effect.zipWith(reads.lossMarks, links.streamId?.(name) ?? Effect.succeed(""), (of, stream) => of(origin) + stream)
 
-export const watchLossMarks = (state: ScanState) =>
-  Effect.map(readLossMarks(state), (lossMarks) => {
-    if (lossMarks !== state.progress.lossMarks) suspectLoss(state)
-    state.progress.lossMarks = lossMarks
-  })
+export const watchLossMarks = Effect.fnUntraced(function*(state: ScanState) {
+  const lossMarks = yield* readLossMarks(state)
+  if (lossMarks === state.progress.lossMarks) return
+  suspectLoss(state)
+  yield* rewind(state)
+  state.progress.lossMarks = lossMarks
+})
 
 /** Continues where the last runner stopped, unless changes may have been lost since. Only the first call reads. */
 export const load = (state: ScanState) =>
@@ -80,6 +109,8 @@ export const load = (state: ScanState) =>
     if (saved?.lossMarks === state.progress.lossMarks && connected) {
       Object.assign(state.progress, saved)
       state.upSince = since
+    } else {
+      yield* rewind(state)
     }
     state.isLoaded = true
   }))
@@ -128,11 +159,56 @@ export const fetchMissedPosts = (state: ScanState, from: bigint, to: bigint) => 
 export const confirm = Effect.fnUntraced(function*(state: ScanState, suspects: ReadonlyArray<GossipRange>) {
   if (suspects.length === 0) return
   yield* Effect.sleep(state.context.settings.graceMillis / 5)
-  const pass = { ...newPass(state), isSecondLook: true }
-  yield* suspecting(state, pass, state.turn.withPermits(1)(Repair.compare(pass, suspects)))
-  if (pass.asks >= pass.asksMax) suspectLoss(state)
+  const pass = { ...newPass(state), asksMax: Infinity }
+  // In parts, so that the other loops get their turn.
+  for (const some of Array.chunksOf(suspects, pass.rangesMax)) {
+    yield* suspecting(state, pass, state.turn.withPermits(1)(Repair.compare(pass, some)))
+    yield* Jobs.progress
+  }
 })
 
+type Digests<E> = (ranges: ReadonlyArray<GossipRange>) => Effect.Effect<ReadonlyArray<GossipDigest>, E>
+
+/** Repeats `first`, which returns the digests of the first ranges, until all ranges have one. */
+const untilAll = <E>(first: Digests<E>): Digests<E> =>
+  Effect.fnUntraced(function*(ranges) {
+    const all: Array<GossipDigest> = []
+    while (all.length < ranges.length) {
+      all.push(...yield* first(ranges.slice(all.length)))
+      yield* Jobs.progress
+    }
+    return all
+  })
+
 /** Compares ranges of a tick through the shared scans. Returns the small ranges that differ. */
-export const suspects = (state: ScanState, ranges: ReadonlyArray<GossipRange>) =>
-  Repair.suspects({ ...newPass(state), reads: state.reads, asksMax: Infinity }, ranges)
+export const suspects = Effect.fnUntraced(
+  function*(state: ScanState, ranges: ReadonlyArray<GossipRange>, due: ReplicationRequests.Due) {
+    if (ranges.length === 0) return []
+    const { context, origin, progress, reads } = state
+    const [pass, retention] = [newPass(state), yield* reads.retention]
+    const theirs = (some: ReadonlyArray<GossipRange>) =>
+      OwnerRequests.ofRepair(context, origin, ReplicationRequests.sharedDigests, {
+        ...due,
+        ranges: some.map(OwnerRequests.rangeOf)
+      }).pipe(
+        Effect.flatMap((answer) =>
+          answer === undefined ? pass.source.digests(some.slice(0, pass.rangesMax)) : Effect.succeed(answer.digests)
+        )
+      )
+    const dueHere = { ...due, time: due.time - progress.skewMillis }
+    return yield* Repair.suspects(
+      {
+        ...pass,
+        source: { ...pass.source, digests: untilAll(theirs) },
+        own: { retention: Effect.succeed(retention), digests: untilAll((some) => reads.digests(some, dueHere)) },
+        asksMax: Infinity,
+        rangesMax: ReplicationRequests.rangesMax,
+        // The origin reads for one request at a time.
+        questions: Semaphore.makeUnsafe(1),
+        isFirstLook: true
+      },
+      // A shared scan does not know where each asker's rows begin.
+      ranges.flatMap((range) => cutAt(range, retention.rowsFrom))
+    )
+  }
+)

@@ -2,15 +2,24 @@
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Moments from "@rookery/store/db/Moments"
 import { operations } from "@rookery/store/db/Statement"
+import * as PendingWork from "@rookery/store/PendingWork"
+import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Option, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { gossipKinds } from "./GossipTypes.ts"
 
 const Progress = Schema.Struct({
-  /** The last tick whose recent ranges were compared, and likewise for the older ranges and the list of changed posts. */
+  /** The last tick that each loop has handled, and the last one at which the origin's changed posts were listed. */
   recentTick: Schema.Int,
-  olderTick: Schema.Int,
+  hourlyTick: Schema.Int,
+  daysTick: Schema.Int,
   changesTick: Schema.Int,
+  /** See `Standing` in RepairRanges.ts. */
+  unlistedAt: Schema.Number,
+  /** The origin's last value of `imports`. */
+  imports: Schema.String,
+  /** How far the time of the origin's ids is ahead of ours. */
+  skewMillis: Schema.Number,
   /** The next step of the full scan, and the kinds that it still compares. Without any, it has ended. */
   step: Schema.Int,
   unsettled: Schema.Array(Schema.Literals(gossipKinds)),
@@ -64,6 +73,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             ${FeatureLevels.current}::int, (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels())
           )::text AS loss_marks, (SELECT jsonb_object_agg(number, level) FROM datacenter_levels) AS levels`,
         ([row]) => (origin: number): string => `${row!.loss_marks} ${row!.levels?.[origin]}`
+      ),
+    /** Returns a text that changes with each batch of an import. */
+    imports: () =>
+      Effect.map(
+        sql<{ import_marks: string }>`SELECT (${sql.literal(PendingWork.imports.sql)})::text AS import_marks`,
+        ([row]) => row!.import_marks
+      ),
+    /** Whether all processes here let one runner repair from all origins. */
+    isOnOneRunner: () =>
+      Effect.map(
+        sql<{ repairs_on_one: boolean }>`SELECT ${allHereSql(sql, "repairOnOneRunner")} AS repairs_on_one`,
+        ([row]) => row!.repairs_on_one
       ),
     /** Starts a full scan of each origin, on whichever runner repairs. */
     noteLoss: () => Effect.asVoid(Moments.record(sql, "changesLostAt"))

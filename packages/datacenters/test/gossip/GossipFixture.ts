@@ -120,18 +120,21 @@ export const applied = () => {
 /** The methods of a store that compute digests, for records whose digests `of` gives. */
 export const digestsOf = (of) => ({
   digest: (range) => Effect.sync(() => of(range)),
-  scan: (spans) => Effect.sync(() => spans.map(of).map((digest) => () => digest)),
+  scan: (spans) => Effect.sync(() => spans.map(of).map((digest) => ({ size: 1, digestOf: () => digest }))),
+  pollVersions: () => Effect.succeed([]),
   changedPosts: () => Effect.succeed([]),
   placeholders: () => Effect.succeed([]),
   keys: () => Effect.succeed([])
 })
 
-/** Returns the loops of repair, which a test runs as the runner does that gets their shard. */
-export const repairLoops = Effect.fnUntraced(function*(context, progress = scanStore()) {
-  let loops
-  const sharding = Sharding.Sharding.of({ registerSingleton: (_, run) => Effect.sync(() => loops = run) } as never)
+/** Returns a singleton of repair, which a test runs as the runner does that gets its shard. */
+export const repairLoops = Effect.fnUntraced(function*(context, progress = scanStore(), key = "gossip-repair") {
+  const singletons = new Map()
+  const sharding = Sharding.Sharding.of(
+    { registerSingleton: (name, run) => Effect.sync(() => singletons.set(name, run)) } as never
+  )
   yield* Effect.provideService(RepairLoop.start(context, noListener, progress), Sharding.Sharding, sharding)
-  return loops
+  return singletons.get(key)
 })
 
 /** Keeps the progress of repair in memory. */
@@ -151,6 +154,8 @@ export const scanStore = () => {
       const marks = `${losses} `
       return () => marks
     }),
+    imports: () => Effect.succeed("0"),
+    isOnOneRunner: () => Effect.succeed(true),
     noteLoss: () => Effect.sync(() => void losses++)
   }
 }

@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Clock, Effect, Fiber } from "effect"
 import { TestClock } from "effect/testing"
 import { defaults } from "../../src/gossip/GossipContext.ts"
@@ -11,7 +12,7 @@ import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import { rangesAt } from "../../src/gossip/RepairRanges.ts"
 import { LinkDown, toAll } from "../../src/links/DatacenterLinks.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
-import { changedPostsMax } from "../../src/messages/requests/ReplicationRequests.ts"
+import { listedMax } from "../../src/messages/requests/ReplicationRequests.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
@@ -23,12 +24,13 @@ const has = ({ from, to }, key) => from <= key && key < to
 
 describe("the ticks", () => {
   /** Returns the times, counted from `from`, at which the ticks of the next `millis` compare a key. */
-  const timesOf = (kinds, key, from, millis) => {
-    const context = { datacenters: GossipFixture.topology(1), settings: defaults }
+  const timesOf = (kinds, key, from, millis, repairMillis = defaults.repairMillis) => {
+    const context = { datacenters: GossipFixture.topology(1), settings: { ...defaults, repairMillis } }
     const times = []
-    for (let now = Math.ceil(from / 15_000) * 15_000; now < from + millis; now += 15_000) {
-      const { older, recent } = rangesAt(context, 0, now, 0)
-      for (const range of [...recent, ...older]) {
+    for (let now = Math.ceil(from / repairMillis) * repairMillis; now < from + millis; now += repairMillis) {
+      const { ahead, hourly, lastHours, newest, ofDays } = rangesAt(context, 0, now, 0)
+      const standing = { present: now, unlistedAt: 0 }
+      for (const range of [newest, ahead, lastHours, hourly, ofDays].flatMap((ranges) => ranges(standing))) {
         if (kinds.includes(range.kind) && has(range, key)) times.push(now - from)
       }
     }
@@ -40,8 +42,8 @@ describe("the ticks", () => {
     "read a post at most 20 times in its first day, then daily (%i)",
     (ms) => {
       const created = start + ms
-      // A direct post with a link is in the ranges of three kinds.
-      const times = timesOf(["posts", "direct", "references"], Snowflake.floorAt(created), created, 3 * day)
+      // A direct post with a link and a poll is in the ranges of four kinds.
+      const times = timesOf(["posts", "direct", "references", "polls"], Snowflake.floorAt(created), created, 3 * day)
       assert.isAtMost(times[0], 25_000)
       assert.isAtMost(times.filter((time) => time < day).length, 20)
       assert.isAtMost(new Set(times.filter((time) => time >= day)).size, 3)
@@ -67,31 +69,48 @@ describe("the ticks", () => {
     }
     assert.isNotEmpty(timesOf(["posts"], 1n, Snowflake.epochMillis + 5_500 * day, day))
   })
+
+  it.each([1_000, 7_000, hour])("keep their pace through days and buckets with ticks of %i ms", (tick) => {
+    const from = Math.ceil(start / tick) * tick
+    assert.lengthOf(timesOf(["posts"], Snowflake.floorAt(start - 30 * day), from, 20 * hour, tick), 1)
+    const blocks = timesOf(["blocks"], 30_000n, from, 4 * hour, tick)
+    assert.isAtMost(longestGap([...blocks, 4 * hour]), hour)
+    assert.isAtMost(blocks.length, 5)
+  })
 })
 
-/** Returns what the first of `count` cells reads in ten minutes: how often a new post, and how often anything. */
-const readsAmong = Effect.fnUntraced(function*(count) {
+/**
+ * Returns what the first of `count` cells reads in ten minutes: how often a new post, how often a bucket, and how often
+ * anything. The last cell takes `lastMillis` for a scan. With `isLarge`, the bucket's ranges must be split.
+ */
+const readsAmong = Effect.fnUntraced(function*(count, { isLarge = false, lastMillis = 0 } = {}) {
   yield* TestClock.setTime(start)
   const names = Array.from({ length: count }, (_, i) => `cell${i}`)
   const links = LinksMemory.make(names)
   const post = Snowflake.floorAt(start + minute)
-  const reads = { ofPost: 0, all: 0 }
+  const bucket = BigInt(Math.ceil((start + 2 * minute) / 45_000) % 64) * buckets / 64n
+  const reads = { ofPost: 0, ofBucket: 0, all: 0 }
   const counting = (methods) =>
     Object.fromEntries(
       Object.entries(methods).map(([name, read]) => [name, (...given) => (reads.all++, read(...given))])
     )
   for (const own of names.keys()) {
     const methods = GossipFixture.digestsOf((range) => {
+      const isBucket = range.kind === "likes" && has(range, bucket)
       if (own === 0 && range.kind === "posts" && has(range, post)) reads.ofPost++
-      return same
+      if (own === 0 && isBucket) reads.ofBucket++
+      return { ...same, isWhole: !(isLarge && isBucket && range.to - range.from === buckets / 64n) }
     })
-    const context = yield* GossipFixture.make(links, own, own === 0 ? counting(methods) : methods, names)
+    // A statement ends after 30 spans, as if it had used up its rows.
+    const scan = (spans) => Effect.delay(methods.scan(spans.slice(0, 30)), own === count - 1 ? lastMillis : 0)
+    const gossip = { ...methods, scan }
+    const context = yield* GossipFixture.make(links, own, own === 0 ? counting(gossip) : gossip, names)
     yield* OwnerAnswers.start(context)
     const store = GossipFixture.scanStore()
     yield* Effect.forkScoped(yield* GossipFixture.repairLoops(context, own === 0 ? counting(store) : store))
   }
   yield* TestClock.adjust(minute)
-  Object.assign(reads, { ofPost: 0, all: 0 })
+  Object.assign(reads, { ofPost: 0, ofBucket: 0, all: 0 })
   yield* TestClock.adjust(10 * minute)
   return { ...reads }
 }, Effect.scoped)
@@ -99,38 +118,68 @@ const readsAmong = Effect.fnUntraced(function*(count) {
 it.effect("a cell reads as much with six cells as with two", () =>
   Effect.gen(function*() {
     const few = yield* readsAmong(2)
-    assert.strictEqual(few.ofPost, 3)
-    assert.isAtMost(few.all, 4.5 * 40)
+    assert.deepInclude(few, { ofPost: 3, ofBucket: 1 })
+    assert.isAtMost(few.all, 7 * 40)
     assert.deepStrictEqual(yield* readsAmong(6), few)
   }))
 
-/** The west repairs from the east, and has ended its first full scan. `west.digestOf` decides what differs. */
-const setUp = Effect.fnUntraced(function*({ isEastOld = false } = {}) {
+it.effect("a slow cell shares the scans, also of the parts of a large range, which is no difference", () =>
+  Effect.gen(function*() {
+    const reads = yield* readsAmong(4, { isLarge: true, lastMillis: 8_000 })
+    assert.deepInclude(reads, { ofPost: 3, ofBucket: 2 })
+    assert.strictEqual(Metrics.gossipCompared.at("cell1", "different").value, 0)
+  }))
+
+/**
+ * The west repairs from the east, and has ended its first full scan. `west.digestOf` decides what differs. The east's
+ * ids are ahead of the west's by `skew`.
+ */
+const setUp = Effect.fnUntraced(function*({ isEastOld = false, isWestRolling = false, rowsFrom, skew = 0 } = {}) {
   yield* TestClock.setTime(start)
   const links = LinksMemory.make(GossipFixture.names)
-  const store = GossipFixture.scanStore()
+  const store = { ...GossipFixture.scanStore(), isOnOneRunner: () => Effect.sync(() => !west.isRolling) }
   const clock = yield* Clock.Clock
-  const west = { digestOf: (_range, _now) => same, fetched: [], changes: [] }
+  const west = {
+    digestOf: (_range, _now) => same,
+    scanMillis: (_spans) => 0,
+    fetched: [],
+    changes: [],
+    polls: [],
+    imports: 0,
+    isRolling: isWestRolling
+  }
   let compared = []
+  const digests = GossipFixture.digestsOf((range) => {
+    compared.push(range)
+    return west.digestOf(range, clock.currentTimeMillisUnsafe())
+  })
   const context = yield* GossipFixture.make(links, 1, {
-    ...GossipFixture.digestsOf((
-      range
-    ) => (compared.push(range), west.digestOf(range, clock.currentTimeMillisUnsafe()))),
-    outdated: (posts) => Effect.succeed(west.fetched.includes("posts") ? [] : posts.map(({ id }) => id))
+    ...digests,
+    scan: (spans) => Effect.delay(digests.scan(spans), west.scanMillis(spans)),
+    outdated: (posts) => Effect.succeed(posts.flatMap(({ id, version }) => version === null ? [id] : [])),
+    outdatedPolls: (polls) => Effect.succeed(polls.map(({ id }) => id)),
+    ...rowsFrom && {
+      retention: Effect.succeed({ askedOwners: new Set([0]), rowsFrom, isSparse: true }),
+      localNeeds: () => Effect.succeed({ authors: [], tags: [] })
+    }
   })
   const east = yield* GossipFixture.make(links, 0, {
     ...GossipFixture.digestsOf(() => same),
     changes: (range) => Effect.sync(() => (west.fetched.push(range.kind), [])),
-    changedPosts: (oldest, newest) =>
-      Effect.map(
-        Clock.currentTimeMillis,
-        (now) => west.changes.filter(({ at }) => at >= now - oldest && at < now - newest)
-      )
+    pollVersions: () => Effect.succeed(west.polls),
+    changedPosts: (from, newest, limit) =>
+      Effect.map(Clock.currentTimeMillis, (now) =>
+        west.changes.map((change, i) => ({ ...change, position: ["0", `${i}`] })).filter(({ at }, i) =>
+          (typeof from === "number" ? at >= now - from : i > Number(from[1])) && at < now - newest
+        ).slice(0, limit))
   })
   yield* OwnerAnswers.start(east)
-  const startEast = Effect.flatMap(GossipFixture.repairLoops(east), Effect.forkScoped)
+  const eastStore = { ...GossipFixture.scanStore(), imports: () => Effect.sync(() => `${west.imports}`) }
+  const startEast = Effect.flatMap(GossipFixture.repairLoops(east, eastStore), Effect.forkScoped).pipe(
+    Effect.provideService(IdSource, { timeMillis: () => clock.currentTimeMillisUnsafe() + skew })
+  )
   const eastLoops = isEastOld ? undefined : yield* startEast
-  const loops = yield* GossipFixture.repairLoops(context, store)
+  const loops = yield* GossipFixture.repairLoops(context, store, isWestRolling ? "gossip-repair-east" : undefined)
   let fiber = yield* Effect.forkScoped(loops)
 
   /** Lets the time pass, and returns the parts of the buckets that were compared in it, and how often all of them. */
@@ -146,7 +195,8 @@ const setUp = Effect.fnUntraced(function*({ isEastOld = false } = {}) {
     yield* meanwhile
     fiber = yield* Effect.forkScoped(Effect.delay(loops, 1))
   })
-  assert.strictEqual((yield* during(minute + 1)).fullScans, 1)
+  const { fullScans } = yield* during(minute + 1)
+  if (skew === 0) assert.strictEqual(fullScans, 1)
   return { during, east, eastLoops, links, restart, startEast, store, west }
 })
 
@@ -165,13 +215,110 @@ const loseChange = Effect.fnUntraced(function*(west, age) {
 })
 
 describe("repair finds in time (I5)", () => {
-  it.effect.each([0, 5_000, 14_000])("a lost post (%i)", (wait) =>
+  it.effect.each([
+    { wait: 0 },
+    { wait: 5_000 },
+    { wait: 14_000 },
+    { wait: 5_000, lateBy: 25_000 },
+    { wait: 5_000, isWestRolling: true },
+    ...[-9 * minute, -30_000, 7_000, 9 * minute].flatMap((skew) => [0, 5_000, 10_000].map((wait) => ({ wait, skew })))
+  ])("a lost post: %o", ({ lateBy = 0, wait, ...options }) =>
     Effect.gen(function*() {
-      const { during, west } = yield* setUp()
-      yield* during(wait)
-      lose(west, "posts", GossipFixture.idOf(0, yield* Clock.currentTimeMillis))
+      const { during, west } = yield* setUp(options)
+      yield* during(minute + wait)
+      lose(west, "posts", GossipFixture.idOf(0, (yield* Clock.currentTimeMillis) + (options.skew ?? 0) - lateBy))
       yield* during(30_000)
       assert.deepStrictEqual(west.fetched, ["posts"])
+    }))
+
+  it.effect("nothing under the key of 0.11 once the upgrade is over", () =>
+    Effect.gen(function*() {
+      const { during, west } = yield* setUp({ isWestRolling: true })
+      west.isRolling = false
+      yield* during(20_000)
+      assert.isEmpty((yield* during(2 * minute)).parts)
+    }))
+
+  it.effect.each([
+    { age: 9 * minute, within: 30_000 },
+    { age: 100 * minute, within: 75_000 },
+    { age: 20 * hour, within: hour },
+    // The asker keeps rows for a day.
+    { age: 20 * hour, within: hour, rowsFrom: Snowflake.floorAt(start - day) }
+  ])("a lost imported post: %o", ({ age, rowsFrom, within }) =>
+    Effect.gen(function*() {
+      const { during, west } = yield* setUp({ rowsFrom })
+      // Until the comparisons that follow a start are over.
+      yield* during(hour + 5_000)
+      const id = GossipFixture.idOf(0, (yield* Clock.currentTimeMillis) - age)
+      lose(west, "posts", id)
+      // A scan counts the posts of followed authors only in a range from `rowsFrom` on.
+      const { digestOf } = west
+      west.digestOf = (range) => range.from < rowsFrom ? same : digestOf(range)
+      west.imports++
+      yield* during(within)
+      assert.deepStrictEqual(west.fetched, ["posts"])
+    }))
+
+  it.effect("a lost result of a poll", () =>
+    Effect.gen(function*() {
+      const { during, west } = yield* setUp()
+      yield* during(hour)
+      const id = GossipFixture.idOf(0, start - 10 * hour)
+      west.polls = [{ id, version: 2n }]
+      lose(west, "polls", id)
+      yield* during(hour)
+      assert.deepStrictEqual(west.fetched, ["polls"])
+    }))
+
+  it.effect("a lost block, while the scan of a day does not end", () =>
+    Effect.gen(function*() {
+      const { during, west } = yield* setUp()
+      let stalls = 0
+      west.scanMillis = ([{ kind, to }]) => kind === "posts" && to < Snowflake.floorAt(start - day) ? ++stalls * day : 0
+      lose(west, "blocks", 30_000n)
+      yield* during(hour)
+      assert.deepStrictEqual([stalls, west.fetched], [1, ["blocks"]])
+    }))
+
+  /** Starts a full scan that takes an hour. */
+  const scanLong = Effect.fnUntraced(function*({ during, links, west }) {
+    const tooLarge = ({ from, to }) => from === 0n && to === buckets ? { ...same, isWhole: false } : same
+    west.digestOf = tooLarge
+    links.wipe("east")
+    yield* during(2 * minute)
+    return (id) => {
+      lose(west, "posts", id)
+      const { digestOf } = west
+      west.digestOf = (range) => range.kind === "posts" ? digestOf(range) : tooLarge(range)
+    }
+  })
+  const oldId = GossipFixture.idOf(0, start - 30 * day)
+  const deletion = (at) => ({ id: oldId, version: null, recipients: null, mentioned: [], at })
+
+  it.effect.each([
+    { what: "a deletion", id: oldId },
+    { what: "a post", id: GossipFixture.idOf(0, start - 3 * minute) }
+  ])("$what that a failover loses during a full scan", ({ id }) =>
+    Effect.gen(function*() {
+      const scan = yield* setUp()
+      scan.west.changes.push(deletion(start + minute))
+      const loseNow = yield* scanLong(scan)
+      loseNow(id)
+      yield* scan.store.noteLoss()
+      yield* scan.during(30_000)
+      assert.deepStrictEqual(scan.west.fetched, ["posts"])
+    }))
+
+  it.effect("a deletion among more changes than a page has, during a full scan", () =>
+    Effect.gen(function*() {
+      const scan = yield* setUp()
+      const loseNow = yield* scanLong(scan)
+      const lost = deletion(yield* Clock.currentTimeMillis)
+      scan.west.changes = [...Array(2 * listedMax).fill({ ...lost, version: 2 }), lost]
+      loseNow(oldId)
+      yield* scan.during(30_000)
+      assert.deepStrictEqual(scan.west.fetched, ["posts"])
     }))
 
   it.effect.each([
@@ -211,6 +358,16 @@ describe("repair finds in time (I5)", () => {
     }))
 })
 
+it.effect("a request that times out is a failure of its job", () =>
+  Effect.gen(function*() {
+    const { during, west } = yield* setUp()
+    const failures = Metrics.jobFailures.at("repair-recent:west")
+    const before = failures.value
+    west.scanMillis = () => 11_000
+    yield* during(30_000)
+    assert.isAbove(failures.value, before)
+  }))
+
 describe("a full scan", () => {
   it.effect("does not follow while changes are on their way, or while counters differ", () =>
     Effect.gen(function*() {
@@ -236,16 +393,10 @@ describe("a full scan", () => {
       assert.deepStrictEqual([fullScans, west.fetched, different.value - before], [1, ["likes"], 1])
     }))
 
-  const tooMany = ({ west }) => {
-    const change = { id: 1n, version: 2, recipients: null, mentioned: [], at: start + minute + 10_000 }
-    west.changes = Array.from({ length: changedPostsMax + 1 }, () => change)
-  }
-
   it.effect.each([
     { after: "a lost recent post", cause: ({ west }) => lose(west, "posts") },
     { after: "a lost stream, although the link stayed up", cause: ({ links }) => links.wipe("east") },
-    { after: "a mark of a loss in the database", cause: ({ store }) => Effect.runSync(store.noteLoss()) },
-    { after: "more changes than the origin can list", cause: tooMany }
+    { after: "a mark of a loss in the database", cause: ({ store }) => Effect.runSync(store.noteLoss()) }
   ])("follows $after, and ends when all records are the same", ({ cause }) =>
     Effect.gen(function*() {
       const scan = yield* setUp()

@@ -11,7 +11,7 @@ import { account, changeRelation, follow, idOf, makeDatacenters, post, replicate
 const poll = { options: ["red", "green"], multiple: false, hideTotals: false, seconds: 3_600 }
 const edit = { text: "edited", spoiler: "", sensitive: false, language: null }
 
-const spans = gossipKinds.map((kind) => ({ kind, from: 1n, to: idMax, deletedAfter: 0 }))
+const spans = gossipKinds.map((kind) => ({ kind, from: 1n, to: idMax, deletedAfter: 0, withFollowers: true }))
 
 const setUp = Effect.gen(function*() {
   const all = yield* makeDatacenters(3)
@@ -81,8 +81,8 @@ it.live("one scan gives the digests of each origin for each asker, sparse or not
         for (const side of sides) {
           const range = { ...span, ...side }
           const name = `${span.kind} of ${side.origin} for ${side.asker}`
-          assert.deepStrictEqual(scanned[i](range), yield* gossip.digest(range, 1_000), `${name} from ${side.rowsFrom}`)
-          if (number === 0) (counts[name] ??= []).push(scanned[i](range).count)
+          assert.deepStrictEqual(scanned[i].digestOf(range), yield* gossip.digest(range, 1_000), `${name} from ${side.rowsFrom}`)
+          if (number === 0) (counts[name] ??= []).push(scanned[i].digestOf(range).count)
         }
       }
     }
@@ -99,8 +99,15 @@ it.live("one scan gives the digests of each origin for each asker, sparse or not
       "blocks of 0 for 2": [0, 0, 0]
     })
 
-    const [limited] = yield* (yield* north.run(GossipStore)).scan(spans, 5)
-    assert.isFalse(limited({ ...spans[0], origin: 0, asker: 1 }).isWhole)
+    const gossip = yield* north.run(GossipStore)
+    const range = { ...spans[0], origin: 0, asker: 1 }
+    const wholeWith = (rowsMax) =>
+      Effect.map(gossip.scan(Array(64).fill(spans[0]), rowsMax), (all) => all.map((one) => one.digestOf(range).isWhole))
+    // The span has 21 rows.
+    assert.deepStrictEqual([yield* wholeWith(20), yield* wholeWith(50)], [[false], [true, true, true]])
+
+    const [plain] = yield* gossip.scan([{ ...spans[0], withFollowers: false }], 1_000)
+    assert.deepStrictEqual([undefined, 0n].map((rowsFrom) => plain.digestOf({ ...range, rowsFrom }).count), [14, 4])
   }), 60_000)
 
 it.live(
@@ -121,12 +128,18 @@ it.live(
 
       const [owner, asker] = [yield* north.run(GossipStore), yield* south.run(GossipStore)]
       const changes = yield* owner.changedPosts(60_000, 0, 10)
-      assert.sameDeepMembers(changes.map((change) => ({ ...change })), [
+      assert.sameDeepMembers(changes.map(({ position: _, ...change }) => change), [
         { id: edited.id, version: 2, mentioned: [], recipients: null },
         { id: deleted.id, version: null, mentioned: [], recipients: null },
         { id: message.id, version: 2, mentioned: [1], recipients: [1] }
       ])
       assert.isEmpty(yield* owner.changedPosts(120_000, 60_000, 10))
+      const sql = yield* north.run(SqlClient.SqlClient)
+      // As after one transaction.
+      yield* sql`UPDATE post_changes SET created_at = now() - interval '1 second'`
+      const first = yield* owner.changedPosts(60_000, 0, 2)
+      const second = yield* owner.changedPosts(first[1].position, 0, 2)
+      assert.deepStrictEqual([...first, ...second].map(({ id }) => id), changes.map(({ id }) => id))
 
       const [needed, unneeded] = [true, false].map((isNeeded) => ({ id: idOf(0), version: 2, isNeeded }))
       const listed = [...changes.map((change) => ({ ...change, isNeeded: false })), needed, unneeded]
@@ -136,3 +149,18 @@ it.live(
     }),
   60_000
 )
+
+it.live("the owner lists the versions of its polls, and another datacenter finds those that it lacks", () =>
+  Effect.gen(function*() {
+    const { all, ann, bob, north, south } = yield* setUp
+    const [same, older, missing] = yield* Effect.forEach([0, 1, 2], () => post(north, ann, { poll }))
+    yield* post(south, bob, { poll })
+    yield* replicateAll(all)
+    const sql = yield* south.run(SqlClient.SqlClient)
+    yield* sql`UPDATE polls SET version = version - 1 WHERE post_id = ${older.id}`
+    yield* sql`DELETE FROM polls WHERE post_id = ${missing.id}`
+    const listed = yield* (yield* north.run(GossipStore)).pollVersions(0n, idMax, 10)
+    assert.sameMembers(listed.map(({ id }) => id), [same.id, older.id, missing.id])
+    const outdated = yield* (yield* south.run(GossipStore)).outdatedPolls([...listed, { id: idOf(0), version: 1n }])
+    assert.sameMembers([...outdated], [older.id, missing.id])
+  }), 60_000)

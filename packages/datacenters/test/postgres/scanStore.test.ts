@@ -1,6 +1,7 @@
 import { assert, it } from "@effect/vitest"
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { markRestored } from "@rookery/store/backup/Restored"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Fiber, Latch, Logger } from "effect"
 import { SqlClient } from "effect/sql"
@@ -11,8 +12,12 @@ import { datacenter } from "./GossipFixture.ts"
 
 const progress: ScanStore.Progress = {
   recentTick: 3,
-  olderTick: 2,
+  hourlyTick: 3,
+  daysTick: 2,
   changesTick: 3,
+  unlistedAt: 0,
+  imports: "0",
+  skewMillis: -30_000,
   step: 70,
   unsettled: ["likes"],
   isFast: true,
@@ -36,6 +41,17 @@ it.live("the progress of repair is taken once, and not after a long stop or in a
         WHERE name = 'repairProgress:1'`
       assert.isUndefined(yield* store.take(1))
     }
+  }))
+
+it.live("repair learns of an import, and of a process that repairs each origin apart", () =>
+  inNorth(function*() {
+    const [sql, store] = [yield* SqlClient.SqlClient, yield* ScanStore.make]
+    const before = yield* store.imports()
+    yield* BulkImport.saveImportProgress("file", { nextLine: 1, finished: false })
+    assert.notStrictEqual(yield* store.imports(), before)
+    assert.isTrue(yield* store.isOnOneRunner())
+    yield* sql`INSERT INTO machine_leases (machine, holder, expires_at) VALUES (19, 'earlier/1', ${2n ** 50n})`
+    assert.isFalse(yield* store.isOnOneRunner())
   }))
 
 it.live("the marks of a loss change with each event that can lose changes, and only then", () =>

@@ -11,7 +11,9 @@ export const features = {
   /** 0.11 does not carry an account's removals from groups over to its successor. */
   removalsInMoves: 8,
   /** A reply from another datacenter invalidates the post that it answers, even if no counter changes. */
-  announcedReplies: 8
+  announcedReplies: 8,
+  /** 0.11 chooses a runner for each origin that it repairs from. */
+  repairOnOneRunner: 8
 } as const
 
 export type Feature = keyof typeof features

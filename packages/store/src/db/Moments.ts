@@ -6,7 +6,7 @@ import type { SqlClient } from "effect/sql"
 
 /**
  * `restoredAt` and `movedAt` end older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines, and
- * `invalidationsLostAt` makes all processes drop their caches. `changesLostAt` ends the rest of repair.
+ * `invalidationsLostAt` makes all processes drop their caches. `changesLostAt` makes repair compare all records.
  */
 type Moment =
   | "changesLostAt"

@@ -1,5 +1,5 @@
 /** Port for minting ids. */
-import { Context, Effect, Option, Schema } from "effect"
+import { Clock, Context, Effect, Option, Schema } from "effect"
 
 /**
  * No id could be minted in time. Nothing was changed, so the caller may retry. `blockFull`: all machine ids of the
@@ -25,6 +25,8 @@ export class IdSource extends Context.Service<IdSource, {
   readonly mintMany: (count: number) => Effect.Effect<Array<bigint>, IdsUnavailable>
   /** Milliseconds by which new ids are ahead of the clock (clock/IdLead.ts). Without it, they never are. */
   readonly leadMillis?: () => number
+  /** The time of new ids. Infinite while it is unknown. Without it, ids have the time of this process. */
+  readonly timeMillis?: () => number
 }>()("rookery/store/IdSource") {}
 
 /** The lead of this process's ids, without a statement. 0 if it mints none. */
@@ -32,3 +34,11 @@ export const leadMillis: Effect.Effect<number> = Effect.map(
   Effect.serviceOption(IdSource),
   (ids) => Option.getOrUndefined(ids)?.leadMillis?.() ?? 0
 )
+
+/** The time of new ids, without a statement. */
+export const idTime: Effect.Effect<number> = Effect.flatMap(Effect.serviceOption(IdSource), (source) => {
+  const time = Option.getOrUndefined(source)?.timeMillis?.() ?? Infinity
+  return time < Infinity
+    ? Effect.succeed(time)
+    : Effect.zipWith(Clock.currentTimeMillis, leadMillis, (now, lead) => now + lead)
+})

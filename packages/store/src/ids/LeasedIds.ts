@@ -193,7 +193,8 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
     state.generator.lease === undefined
       ? 0
       : Math.round(IdGenerator.leadAt(state.generator.lease, LeaseClock.now(state.clock)))
-  return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany, leadMillis }
+  const timeMillis = (): number => Math.floor(LeaseClock.now(state.clock)) + leadMillis()
+  return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany, leadMillis, timeMillis }
 }
 
 const make = (

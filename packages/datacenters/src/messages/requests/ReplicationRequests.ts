@@ -10,13 +10,7 @@ import type { Positions } from "../Positions.ts"
 import type { ReplicatedChange } from "../ReplicatedChange.ts"
 
 /** Names of the requests in their NATS subjects. */
-export const names = {
-  digest: "digest",
-  sharedDigest: "shared-digest",
-  facts: "facts",
-  content: "content",
-  history: "history"
-} as const
+export const names = { digest: "digest", facts: "facts", content: "content", history: "history" } as const
 
 /** Most ranges and most ids in one request. */
 export const rangesMax = 64
@@ -57,20 +51,51 @@ export const DigestAnswer = Schema.fromJsonString(
   Schema.Struct({ digests: Schema.Array(Digest).check(Schema.isMaxLength(rangesMax)) })
 )
 
-/** Most posts in an answer to `changedPosts`. That is some 300 kB. */
-export const changedPostsMax = 10_000
+/** The time of the tick that ranges belong to, and whether they have the newest records. */
+const Due = Schema.Struct({ time: Schema.Number, isUrgent: Schema.Boolean })
+export type Due = typeof Due.Type
+
+/** Digests from shared scans. The answer covers only the first ranges if the others would take long. */
+export const sharedDigests = kind("shared-digest", {
+  ...Due.fields,
+  ranges: Schema.Array(Range).check(Schema.isMaxLength(rangesMax))
+}, {
+  digests: Schema.Array(Schema.Struct({ ...Digest.fields, hash: Schema.BigIntFromString })).check(
+    Schema.isMinLength(1),
+    Schema.isMaxLength(rangesMax)
+  )
+})
+
+/** Most items in a page of `changedPosts` or `pollVersions`. That is at most 350 kB. */
+export const listedMax = 5_000
+
+/** A `ChangePosition`. */
+const Position = Schema.NullOr(Schema.Tuple([Id, Id]))
 
 /**
  * Lists the posts that the owner has edited or deleted in the last `millis`, apart from changes that may still be on
- * their way. An item has the fields of a `ChangedPost`. `isWhole` is false if there were too many.
+ * their way. For the next page, pass `next` as `after`.
  */
 export const changedPosts = kind("changed-posts", {
-  millis: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 365 * 86_400_000 }))
+  millis: Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 365 * 86_400_000 })),
+  after: Position
 }, {
+  /** An item has the fields of a `ChangedPost`. */
   posts: Schema.Array(Schema.Tuple([Post, Schema.NullOr(Schema.Int), Schema.Boolean])).check(
-    Schema.isMaxLength(changedPostsMax)
+    Schema.isMaxLength(listedMax)
   ),
-  isWhole: Schema.Boolean
+  next: Position,
+  /** Changes with each batch of an import. */
+  imports: Schema.String,
+  /** The time of the owner's new ids. */
+  now: Schema.Finite
+})
+
+/** Lists the owner's polls, by id. `to` is exclusive. */
+export const pollVersions = kind("poll-versions", { from: Schema.BigIntFromString, to: Schema.BigIntFromString }, {
+  polls: Schema.Array(Schema.Struct({ id: Post, version: Schema.BigIntFromString })).check(
+    Schema.isMaxLength(listedMax)
+  )
 })
 
 const Ids = Schema.Array(Id).check(Schema.isMaxLength(idsMax))
