@@ -11,8 +11,8 @@ import * as Fronts from "./inProcess/Fronts.ts"
 import * as People from "./People.ts"
 
 /** Four of them read the change log, one for each front. */
-const statementsPerSecondMax = 40
-/** Eight of them are probes. */
+const statementsPerSecondMax = 26
+/** Sixteen of them are probes, since the runner and the front of a cell each send their own here. */
 const requestsPerSecondMax = 28
 
 /** Counts by the rounds of the check for work, since a slow machine slows all loops alike. They cover a tick of repair. */
@@ -21,8 +21,8 @@ const costOfRest = Effect.fnUntraced(function*(seen) {
   seen.checks = seen.requests.length = 0
   yield* People.until("15 checks in each cell", Effect.sync(() => seen.checks), (checks) => checks >= 60)
   const perSecond = ({ length }) => length / (seen.checks / 4)
-  console.log("COST", perSecond(seen.statements), perSecond(seen.requests), seen.statements.filter((s) => s.includes("scanned_spans")).length)
-  return { statements: perSecond(seen.statements), requests: perSecond(seen.requests) }
+  const scans = seen.statements.filter((text) => text.includes("scanned_spans")).length
+  return { statements: perSecond(seen.statements), requests: perSecond(seen.requests), scans }
 })
 
 /** Twice, since the routine poll every 30 s may bring one of the rows. */
@@ -81,7 +81,8 @@ it.live("four idle cells do little, and a write wakes the sender and the polls",
     yield* People.until(
       "rest",
       costOfRest(seen),
-      (cost) => cost.statements <= statementsPerSecondMax && cost.requests <= requestsPerSecondMax
+      (cost) => cost.scans >= 4 && cost.statements <= statementsPerSecondMax && cost.requests <= requestsPerSecondMax,
+      120
     )
     yield* tablesCross(all, seen)
     isChecking = false

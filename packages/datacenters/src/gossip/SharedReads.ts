@@ -81,11 +81,10 @@ export const make = Effect.fnUntraced(function*(context: GossipContext, store: S
       (cache) => (key: K) => Cache.get(cache, key)
     )
   const sharedValue = <A>(read: () => Stored<A>) => Effect.map(shared(read), (get) => get(undefined))
-  // Apart, so that large scans neither delay nor displace those of the newest records.
-  const [urgent, other] = [sharedScans(context), sharedScans(context)]
+  // Apart, so that large scans neither delay nor displace more urgent ones.
+  const scans = { recent: sharedScans(context), hourly: sharedScans(context), days: sharedScans(context) }
   return {
-    digests: (ranges: ReadonlyArray<GossipRange>, { isUrgent, time }: ReplicationRequests.Due) =>
-      (isUrgent ? urgent : other)(ranges, time),
+    digests: (ranges: ReadonlyArray<GossipRange>, { loop, time }: ReplicationRequests.Due) => scans[loop](ranges, time),
     changedPosts: yield* shared(({ after, millis }: typeof ReplicationRequests.changedPosts.request.Type) =>
       gossip.changedPosts(after ?? millis + graceMillis, graceMillis, listedMax)
     ),

@@ -18,9 +18,11 @@ import * as GossipFixture from "./GossipFixture.ts"
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
 const same = { count: 0, hash: 0n, isWhole: true }
 const other = { count: 1, hash: 7n, isWhole: true }
-const start = Snowflake.epochMillis + 700 * day + 7 * minute
+const start = Snowflake.epochMillis + 700 * day + 57 * minute
 
 const has = ({ from, to }, key) => from <= key && key < to
+/** A bucket that is compared soon after this time. */
+const bucketAt = (time) => BigInt(Math.ceil(time / 45_000) % 64) * buckets / 64n
 
 describe("the ticks", () => {
   /** Returns the times, counted from `from`, at which the ticks of the next `millis` compare a key. */
@@ -80,7 +82,7 @@ describe("the ticks", () => {
 })
 
 /**
- * Returns what the first of `count` cells reads in ten minutes: how often a new post, how often a bucket, and how often
+ * Returns what the first of `count` cells reads in five minutes: how often a new post, how often a bucket, and how often
  * anything. The last cell takes `lastMillis` for a scan. With `isLarge`, the bucket's ranges must be split.
  */
 const readsAmong = Effect.fnUntraced(function*(count, { isLarge = false, lastMillis = 0 } = {}) {
@@ -88,7 +90,7 @@ const readsAmong = Effect.fnUntraced(function*(count, { isLarge = false, lastMil
   const names = Array.from({ length: count }, (_, i) => `cell${i}`)
   const links = LinksMemory.make(names)
   const post = Snowflake.floorAt(start + minute)
-  const bucket = BigInt(Math.ceil((start + 2 * minute) / 45_000) % 64) * buckets / 64n
+  const bucket = bucketAt(start + 2 * minute)
   const reads = { ofPost: 0, ofBucket: 0, all: 0 }
   const counting = (methods) =>
     Object.fromEntries(
@@ -111,7 +113,7 @@ const readsAmong = Effect.fnUntraced(function*(count, { isLarge = false, lastMil
   }
   yield* TestClock.adjust(minute)
   Object.assign(reads, { ofPost: 0, ofBucket: 0, all: 0 })
-  yield* TestClock.adjust(10 * minute)
+  yield* TestClock.adjust(5 * minute)
   return { ...reads }
 }, Effect.scoped)
 
@@ -119,7 +121,7 @@ it.effect("a cell reads as much with six cells as with two", () =>
   Effect.gen(function*() {
     const few = yield* readsAmong(2)
     assert.deepInclude(few, { ofPost: 3, ofBucket: 1 })
-    assert.isAtMost(few.all, 7 * 40)
+    assert.isAtMost(few.all, 7 * 20)
     assert.deepStrictEqual(yield* readsAmong(6), few)
   }))
 
@@ -168,10 +170,13 @@ const setUp = Effect.fnUntraced(function*({ isEastOld = false, isWestRolling = f
     changes: (range) => Effect.sync(() => (west.fetched.push(range.kind), [])),
     pollVersions: () => Effect.succeed(west.polls),
     changedPosts: (from, newest, limit) =>
-      Effect.map(Clock.currentTimeMillis, (now) =>
-        west.changes.map((change, i) => ({ ...change, position: ["0", `${i}`] })).filter(({ at }, i) =>
-          (typeof from === "number" ? at >= now - from : i > Number(from[1])) && at < now - newest
-        ).slice(0, limit))
+      Effect.map(
+        Clock.currentTimeMillis,
+        (now) =>
+          west.changes.map((change, i) => ({ ...change, position: ["0", `${i}`] })).filter(({ at }, i) =>
+            (typeof from === "number" ? at >= now - from : i > Number(from[1])) && at < now - newest
+          ).slice(0, limit)
+      )
   })
   yield* OwnerAnswers.start(east)
   const eastStore = { ...GossipFixture.scanStore(), imports: () => Effect.sync(() => `${west.imports}`) }
@@ -249,7 +254,7 @@ describe("repair finds in time (I5)", () => {
     Effect.gen(function*() {
       const { during, west } = yield* setUp({ rowsFrom })
       // Until the comparisons that follow a start are over.
-      yield* during(hour + 5_000)
+      yield* during(2 * minute + 5_000)
       const id = GossipFixture.idOf(0, (yield* Clock.currentTimeMillis) - age)
       lose(west, "posts", id)
       // A scan counts the posts of followed authors only in a range from `rowsFrom` on.
@@ -263,7 +268,7 @@ describe("repair finds in time (I5)", () => {
   it.effect("a lost result of a poll", () =>
     Effect.gen(function*() {
       const { during, west } = yield* setUp()
-      yield* during(hour)
+      yield* during(3 * minute)
       const id = GossipFixture.idOf(0, start - 10 * hour)
       west.polls = [{ id, version: 2n }]
       lose(west, "polls", id)
@@ -276,9 +281,10 @@ describe("repair finds in time (I5)", () => {
       const { during, west } = yield* setUp()
       let stalls = 0
       west.scanMillis = ([{ kind, to }]) => kind === "posts" && to < Snowflake.floorAt(start - day) ? ++stalls * day : 0
-      lose(west, "blocks", 30_000n)
-      yield* during(hour)
-      assert.deepStrictEqual([stalls, west.fetched], [1, ["blocks"]])
+      lose(west, "blocks", bucketAt(start + 10 * minute))
+      yield* during(10 * minute)
+      assert.isAbove(stalls, 0)
+      assert.deepStrictEqual(west.fetched, ["blocks"])
     }))
 
   /** Starts a full scan that takes an hour. */

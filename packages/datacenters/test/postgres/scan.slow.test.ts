@@ -81,7 +81,11 @@ it.live("one scan gives the digests of each origin for each asker, sparse or not
         for (const side of sides) {
           const range = { ...span, ...side }
           const name = `${span.kind} of ${side.origin} for ${side.asker}`
-          assert.deepStrictEqual(scanned[i].digestOf(range), yield* gossip.digest(range, 1_000), `${name} from ${side.rowsFrom}`)
+          assert.deepStrictEqual(
+            scanned[i].digestOf(range),
+            yield* gossip.digest(range, 1_000),
+            `${name} from ${side.rowsFrom}`
+          )
           if (number === 0) (counts[name] ??= []).push(scanned[i].digestOf(range).count)
         }
       }
@@ -150,17 +154,21 @@ it.live(
   60_000
 )
 
-it.live("the owner lists the versions of its polls, and another datacenter finds those that it lacks", () =>
-  Effect.gen(function*() {
-    const { all, ann, bob, north, south } = yield* setUp
-    const [same, older, missing] = yield* Effect.forEach([0, 1, 2], () => post(north, ann, { poll }))
-    yield* post(south, bob, { poll })
-    yield* replicateAll(all)
-    const sql = yield* south.run(SqlClient.SqlClient)
-    yield* sql`UPDATE polls SET version = version - 1 WHERE post_id = ${older.id}`
-    yield* sql`DELETE FROM polls WHERE post_id = ${missing.id}`
-    const listed = yield* (yield* north.run(GossipStore)).pollVersions(0n, idMax, 10)
-    assert.sameMembers(listed.map(({ id }) => id), [same.id, older.id, missing.id])
-    const outdated = yield* (yield* south.run(GossipStore)).outdatedPolls([...listed, { id: idOf(0), version: 1n }])
-    assert.sameMembers([...outdated], [older.id, missing.id])
-  }), 60_000)
+it.live(
+  "the owner lists the versions of its polls, and another datacenter finds those that it lacks",
+  () =>
+    Effect.gen(function*() {
+      const { all, ann, bob, north, south } = yield* setUp
+      const [same, older, missing] = yield* Effect.forEach([0, 1, 2], () => post(north, ann, { poll }))
+      yield* post(south, bob, { poll })
+      yield* replicateAll(all)
+      const sql = yield* south.run(SqlClient.SqlClient)
+      yield* sql`UPDATE polls SET version = version - 1 WHERE post_id = ${older.id}`
+      yield* sql`DELETE FROM polls WHERE post_id = ${missing.id}`
+      const listed = yield* (yield* north.run(GossipStore)).pollVersions(0n, idMax, 10)
+      assert.sameMembers(listed.map(({ id }) => id), [same.id, older.id, missing.id])
+      const outdated = yield* (yield* south.run(GossipStore)).outdatedPolls([...listed, { id: idOf(0), version: 1n }])
+      assert.sameMembers([...outdated], [older.id, missing.id])
+    }),
+  60_000
+)

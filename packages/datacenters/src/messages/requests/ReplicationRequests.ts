@@ -51,8 +51,8 @@ export const DigestAnswer = Schema.fromJsonString(
   Schema.Struct({ digests: Schema.Array(Digest).check(Schema.isMaxLength(rangesMax)) })
 )
 
-/** The time of the tick that ranges belong to, and whether they have the newest records. */
-const Due = Schema.Struct({ time: Schema.Number, isUrgent: Schema.Boolean })
+/** The tick and the loop that ranges belong to (gossip/RepairLoop.ts). */
+const Due = Schema.Struct({ time: Schema.Number, loop: Schema.Literals(["recent", "hourly", "days"]) })
 export type Due = typeof Due.Type
 
 /** Digests from shared scans. The answer covers only the first ranges if the others would take long. */
@@ -92,11 +92,15 @@ export const changedPosts = kind("changed-posts", {
 })
 
 /** Lists the owner's polls, by id. `to` is exclusive. */
-export const pollVersions = kind("poll-versions", { from: Schema.BigIntFromString, to: Schema.BigIntFromString }, {
-  polls: Schema.Array(Schema.Struct({ id: Post, version: Schema.BigIntFromString })).check(
-    Schema.isMaxLength(listedMax)
-  )
-})
+export const pollVersions = kind(
+  "poll-versions",
+  { from: Schema.BigIntFromString, to: Schema.BigIntFromString },
+  {
+    polls: Schema.Array(Schema.Struct({ id: Post, version: Schema.BigIntFromString })).check(
+      Schema.isMaxLength(listedMax)
+    )
+  }
+)
 
 const Ids = Schema.Array(Id).check(Schema.isMaxLength(idsMax))
 export const ChangesRequest = Schema.fromJsonString(Schema.Union([
