@@ -16,7 +16,7 @@ import type { ScanStore } from "./ScanStore.ts"
 /** Lower than for a single digest, since a row costs more. A statement reads at most twice as many. */
 const rowsMax = 20_000
 
-/** Results wait this long for slower datacenters, as long as their sizes add up to no more than some 10 MB. */
+/** A loop's results wait this long for slower datacenters, as long as their sizes add up to no more than some 10 MB. */
 const kept = { millisMax: hour, sizeMax: 50_000 }
 
 /** `deletedAfter` differs from tick to tick, so no result serves a later one. */

@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { idMax } from "@rookery/domain/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { PostStore } from "@rookery/store/posts/PostStore"
-import { Effect } from "effect"
+import { Effect, Struct } from "effect"
 import { SqlClient } from "effect/sql"
 import { gossipKinds, GossipStore } from "../../src/gossip/GossipStore.ts"
 import { account, changeRelation, follow, idOf, makeDatacenters, post, replicateAll } from "./GossipFixture.ts"
@@ -132,7 +132,7 @@ it.live(
 
       const [owner, asker] = [yield* north.run(GossipStore), yield* south.run(GossipStore)]
       const changes = yield* owner.changedPosts(60_000, 0, 10)
-      assert.sameDeepMembers(changes.map(({ position: _, ...change }) => change), [
+      assert.sameDeepMembers(changes.map(Struct.omit(["position"])), [
         { id: edited.id, version: 2, mentioned: [], recipients: null },
         { id: deleted.id, version: null, mentioned: [], recipients: null },
         { id: message.id, version: 2, mentioned: [1], recipients: [1] }
