@@ -271,6 +271,15 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
   assert.deepStrictEqual([full.follows.written, full.badLines + full.tooMany.follow], [0, 8])
   assert.isAbove(full.tooMany.follow, 0)
   yield* setFollowing("- 7499")
+
+  // Without `created_at`, an account is younger than its posts.
+  const recipe = post("granny's", "young", { text: "Old recipe", created_at: "2021-01-01" })
+  yield* run([{ type: "person", id: "young", username: "young" }, recipe])
+  yield* run(ids.map((id) => follow(id, "young")))
+  for (const id of ids) {
+    const home = client!.ok("GET", "/api/v1/timelines/home", as(id))
+    yield* until(`${id} has the old post`, home, (posts) => posts.some(({ content }) => content.includes("Old recipe")))
+  }
 })
 
 /** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */

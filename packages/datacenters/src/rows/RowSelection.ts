@@ -92,8 +92,10 @@ export const find = Effect.fnUntraced(function*(
     if (concernsUs(datacenters, retention, post)) return "deliver"
     const source = sources.get(sourceOf(post))
     const follows = [source?.isFollowed ? source.backfilledTo : [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
-    // A new post is delivered however long its link was down. An imported post was old when it was written.
-    const isNew = post.imported !== true && ((!arrival.confirmed && post.version === 1) || unseen.has(post.id))
+    // Home asks the owner for old posts. 0.11 does that only for authors who are older than the post.
+    const isHistory = post.imported === true && sourceOf(post) < post.id
+    // A new post is delivered however long its link was down.
+    const isNew = !isHistory && ((!arrival.confirmed && post.version === 1) || unseen.has(post.id))
     if (follows.length === 0 || (post.id < retention.rowsFrom && !isNew)) {
       return arrival.wanted.includes(post.id) ? "store" : "skip"
     }

@@ -20,10 +20,12 @@ import {
   takeOutgoing
 } from "./GossipFixture.ts"
 
+const daysAgo = (days) => idOf(0, Date.now() - days * 86_400_000)
+
 /** The south is sparse, and has a follower of the northern author. */
 const start = Effect.gen(function*() {
   const [north, south] = yield* makeDatacenters(2)
-  const [ann, bob] = [yield* account(north, "ann"), yield* account(south, "bob")]
+  const [ann, bob] = [yield* account(north, "ann", daysAgo(99)), yield* account(south, "bob")]
   yield* replicateAll([north, south])
   yield* follow(south, bob, yield* accountAt(south, ann))
   yield* replicateAll([north, south])
@@ -73,11 +75,6 @@ it.live("nothing is applied ahead of its sender's restrictions, also if a failov
 it.live("an imported post whose row would expire at once costs no row, no fan-out and no request", () =>
   Effect.scoped(Effect.gen(function*() {
     const { announce, gossip, sql } = yield* start
-    const daysAgo = (days) => idOf(0, Date.now() - days * 86_400_000)
-    // Rows expire only in a datacenter that knows an account of their age.
-    yield* sql`INSERT INTO accounts (id, shard, username, username_key, remote) VALUES (${
-      daysAgo(99)
-    }, 1, 'old', 'old', true)`
     const [change] = yield* announce
     const [ancient, old, recent, delayed] = [50, 5, 0.5, 5].map(daysAgo)
     const imported = [ancient, old, recent].map((id) => ({ ...change, id, imported: true }))

@@ -72,8 +72,8 @@ const finishBesideTraffic = (sql: SqlClient.SqlClient, index: Definition): Sql<b
 
 const step = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, index: Definition, run: Maintenance.Run) {
   if (yield* isComplete(sql, index)) return true
-  if (yield* mustKeepReplaced(sql, index)) return false
   const { broken, missing } = yield* inspect(sql, index)
+  if (missing.length === 0 && (yield* mustKeepReplaced(sql, index))) return false
   for (const { name } of broken) yield* run(`DROP INDEX CONCURRENTLY ${name}`)
   const isPartitioned = missing[0]?.name !== index.table
   if (bytesOf(missing) <= smallBytesMax) return yield* finishBesideTraffic(sql, index)
