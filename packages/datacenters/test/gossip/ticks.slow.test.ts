@@ -37,6 +37,7 @@ const setUp = Effect.fnUntraced(function*({ isEastOld = false, isWestRolling = f
     fetched: [],
     changes: [],
     polls: [],
+    placeholders: Effect.succeed([]),
     imports: 0,
     isRolling: isWestRolling
   }
@@ -49,6 +50,7 @@ const setUp = Effect.fnUntraced(function*({ isEastOld = false, isWestRolling = f
     ...digests,
     scan: (spans) => Effect.delay(digests.scan(spans), west.scanMillis(spans)),
     outdated: (posts) => Effect.succeed(posts.flatMap(({ id, version }) => version === null ? [id] : [])),
+    placeholders: () => Effect.suspend(() => west.placeholders),
     outdatedPolls: (polls) => Effect.succeed(polls.map(({ id }) => id)),
     ...rowsFrom && {
       retention: Effect.succeed({ askedOwners: new Set([0]), rowsFrom, isSparse: true }),
@@ -124,6 +126,31 @@ describe("repair finds in time (I5)", () => {
       lose(west, "posts", GossipFixture.idOf(0, (yield* Clock.currentTimeMillis) + (options.skew ?? 0) - lateBy))
       yield* during(30_000)
       assert.deepStrictEqual(west.fetched, ["posts"])
+    }))
+
+  it.effect("a lost post and a lost deletion, while a less urgent step keeps failing", () =>
+    Effect.gen(function*() {
+      const { during, west } = yield* setUp()
+      west.placeholders = Effect.fail(new LinkDown({ datacenter: "east", reason: "timeout" }))
+      yield* during(3 * minute)
+      const losePost = Effect.map(Clock.currentTimeMillis, (now) => lose(west, "posts", GossipFixture.idOf(0, now)))
+      for (const loss of [losePost, loseChange(west, 300 * day)]) {
+        west.fetched.length = 0
+        yield* loss
+        yield* during(30_000)
+        assert.deepStrictEqual(west.fetched, ["posts"])
+      }
+    }))
+
+  it.effect("a mass of lost deletions by a full scan, instead of one by one", () =>
+    Effect.gen(function*() {
+      const { during, west } = yield* setUp()
+      for (let minutes = 1; minutes <= 2_000; minutes++) yield* loseChange(west, 2 * day + minutes * minute)
+      let small = 0
+      west.digestOf = ({ from, to }) => (small += Number(to - from === 1n), same)
+      assert.isAbove((yield* during(2 * minute)).fullScans, 0)
+      // The lists overlap, so a change is listed twice.
+      assert.isAtMost(small, 2 * 2_000)
     }))
 
   it.effect("nothing under the key of 0.11 once the upgrade is over", () =>
