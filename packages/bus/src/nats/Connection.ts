@@ -66,6 +66,8 @@ const logIn = (options: ConnectionOptions, url: NatsUrl.NatsUrl, login: NatsUrl.
     pingInterval: pingMillis,
     // A server that comes back may not know its users yet.
     ignoreAuthErrorAbort: true,
+    // Otherwise each request captures stack traces, in case that it fails.
+    noAsyncTraces: true,
     ...(login === undefined || "token" in login ? login : { user: login.user, pass: login.password }),
     ...(options.inboxPrefix === undefined ? {} : { inboxPrefix: options.inboxPrefix }),
     ...tlsOf(url, options.tls)
