@@ -1,4 +1,4 @@
-/** Holds what idle cells cost, and that writes cross without polling. */
+/** Holds what idle cells and a warm visit cost, and that writes cross without polling. */
 import { assert, inject, it } from "@effect/vitest"
 import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
 import * as Jobs from "@rookery/observe/Jobs"
@@ -14,6 +14,9 @@ import * as People from "./People.ts"
 const statementsPerSecondMax = 26
 /** Sixteen of them are probes, since the runner and the front of a cell each send their own here. */
 const requestsPerSecondMax = 28
+
+/** The reads of a visit, and its like and post with all that follows from them in four cells. */
+const visitStatementsMax = { reads: 2, writes: 32 }
 
 /** Counts by the rounds of the check for work, since a slow machine slows all loops alike. They cover a tick of repair. */
 const costOfRest = Effect.fnUntraced(function*(seen) {
@@ -38,6 +41,53 @@ const tablesCross = Effect.fnUntraced(function*([east, ...others], seen) {
   }
 })
 
+/** Leaves out the statements that also run at rest, and this test's own. */
+const warmVisit = Effect.fnUntraced(function*(all, urls, seen) {
+  const idle = new Set(seen.statements)
+  const count = Effect.fnUntraced(function*(effect) {
+    seen.statements = []
+    yield* effect
+    return seen.statements.filter((text) => !idle.has(text) && !text.startsWith("SELECT WHERE")).length
+  })
+  const everywhere = (condition) =>
+    Effect.forEach(
+      all,
+      (at) => People.until(condition, Site.rows(at, `SELECT WHERE ${condition}`), ({ length }) => length > 0)
+    )
+  const people = yield* Effect.forEach(urls, (url, i) => Effect.map(People.signUp(url, `visitor${i}`), Site.clientOf))
+  yield* everywhere("(SELECT count(*) FROM accounts WHERE username <> '') = 4")
+  const [me, ...others] = people
+  for (const other of others) yield* Effect.all([me.follow(other.id), other.follow(me.id)])
+  yield* everywhere("(SELECT max(followers) FROM authors WHERE is_remote(account)) > 0")
+
+  const visit = Effect.gen(function*() {
+    const posts = yield* Effect.forEach(others, (other) => other.post("hello"))
+    yield* People.until("Home", me.home, (page) => posts.every((post) => page.some(({ id }) => id === post.id)))
+    const [{ account, id }] = posts
+    const paths = [
+      "notifications/unread_count",
+      `statuses/${id}/context`,
+      "notifications",
+      `accounts/${account.id}/statuses`
+    ]
+    const read = Effect.forEach(["timelines/home", ...paths], (path) => me.get(`/v1/${path}`))
+    const settle = Effect.delay(everywhere("NOT EXISTS (SELECT FROM outbox UNION ALL SELECT FROM gossip_outbox)"), 500)
+    yield* Effect.andThen(read, settle)
+    const reads = yield* count(read)
+    const write = Effect.flatMap(
+      Effect.andThen(me.like(id), me.post("hello")),
+      (own) => everywhere(`EXISTS (SELECT FROM posts WHERE id = ${own.id})`)
+    )
+    return { reads, writes: yield* count(Effect.andThen(write, settle)) }
+  })
+  // The first visit is cold, and rare jobs fall into some others.
+  yield* People.until(
+    "a cheap visit",
+    visit,
+    ({ reads, writes }) => reads <= visitStatementsMax.reads && writes <= visitStatementsMax.writes
+  )
+})
+
 const writesCross = Effect.fnUntraced(function*(all, urls) {
   const [east, west] = all
   const arrives = (at, from) => People.until(from, Site.rows(at, `SELECT FROM ${from}`), (found) => found.length > 0)
@@ -56,7 +106,7 @@ const writesCross = Effect.fnUntraced(function*(all, urls) {
   yield* arrives(east, "posts WHERE deleted_at IS NOT NULL")
 })
 
-it.live("four idle cells do little, and a write wakes the sender and the polls", () => {
+it.live("four cells do little at rest and for a warm visit, and a write wakes the sender and the polls", () => {
   const { network, requests } = Channels.make()
   const seen = { statements: [], requests, checks: 0 }
   let isChecking = true
@@ -84,6 +134,7 @@ it.live("four idle cells do little, and a write wakes the sender and the polls",
       (cost) => cost.scans >= 4 && cost.statements <= statementsPerSecondMax && cost.requests <= requestsPerSecondMax,
       120
     )
+    yield* warmVisit(all, urls, seen)
     yield* tablesCross(all, seen)
     isChecking = false
     yield* writesCross(all, urls)
