@@ -1,6 +1,9 @@
 /** The published figures of growth, and their plot. */
+import { Record } from "effect"
 import type { Data } from "../growth/Growth.ts"
 import * as Growth from "../growth/Report.ts"
+import type * as Warm from "../growth/Warm.ts"
+import * as WarmReport from "../growth/WarmReport.ts"
 import * as Svg from "../harness/Svg.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
 
@@ -50,7 +53,6 @@ export const growth = {
       "small",
       ({ reads }) => Growth.total(reads).statements
     ),
-    rest: besideOneProcess("statements per second of 4 idle cells", "small", Growth.atRest),
     freeze: {
       what: "time for 90 % of the reads of Home, while another of 4 cells is frozen",
       unit: unit("ms"),
@@ -74,30 +76,59 @@ export const growthLarge = {
   figures: byCells("large data set, with writes", "large", "withWrites")
 } satisfies Run<Data>
 
-const repairIn = (what: string, period: number): Figure<Data> => {
-  const perSecond = (name: "all" | "repair") => (data: Data) => {
-    const counted = runOf(data, "small", Growth.judgedCells).idle[period]!
-    return counted[name].buffers / counted.seconds
-  }
-  return {
-    what,
-    unit: unit("buffers/s"),
-    of: perSecond("repair"),
-    baseline: { what: "all work", of: perSecond("all") }
-  }
-}
+const warmOf = (data: Data, cells: number): Warm.Run => one(data.warm, (run) => run.cells === cells)
 
-export const growthRepair = {
-  section,
-  method:
-    "Repair compares the cells' data in the background. It is counted for the ten minutes after the visits, in which it comes to rest, and then for an hour.",
-  command: "growth --parts small --counts 4 --idle 600,3600",
-  trial: `growth --parts small --counts 4 --idle 1,1 ${trial}`,
-  seconds: 4_500,
-  figures: {
-    early: repairIn("repair in 4 idle cells, soon after their start", 0),
-    resting: repairIn("repair in 4 idle cells, at rest", 1)
-  }
+/** The costs of each subject with this many cells. With `hasBaseline`, the run also has one process. */
+const warmFigures = (cells: number, costs: ReadonlyArray<keyof Warm.Cost>, hasBaseline: boolean) =>
+  Object.fromEntries(
+    Record.toEntries(WarmReport.subjects).flatMap(([subject, name]) =>
+      costs.map((cost): [string, Figure<Data>] => [`${subject}.${cost}`, {
+        what: `${name} in ${cells} cells: ${WarmReport.costNames[cost]}`,
+        unit: unit(),
+        of: (data) => warmOf(data, cells)[subject][cost],
+        ...hasBaseline && { baseline: { what: "one process", of: (data: Data) => warmOf(data, 1)[subject][cost] } }
+      }])
+    )
+  )
+
+const warm = "growth --parts warm --people 400 --seconds 60"
+const warmTrial = `growth --parts warm ${trial}`
+
+export const growthWarm = {
+  section: "All work of four cells",
+  method: "This bench sums all work of all cells, also repair and polls. 400 people each follow 20 others, and make " +
+    "85 requests a second. A visit has eight reads and a like, and every second visit writes a post. After a minute " +
+    "of visits the caches are warm, and the next minute is measured. Half a minute without requests follows, and " +
+    "then 40 posts a second without reads.\n\n" +
+    "At these rates few changes share a message or a transaction, so fixed costs weigh more than on a busy site. The " +
+    "WAL includes the page images after a checkpoint. Postgres runs without `fsync`, and its count of statements " +
+    "leaves out `BEGIN` and `COMMIT`.",
+  command: `${warm} --counts 1,4`,
+  trial: `${warmTrial} --counts 1,4`,
+  repeats: 3,
+  seconds: 430,
+  figures: warmFigures(Growth.judgedCells, Record.keys(WarmReport.costNames), true)
+} satisfies Run<Data>
+
+const fewCosts = ["statements", "buffers", "nodeMillis"] as const
+
+export const growthTwo = {
+  section: "All work of two and eight cells",
+  method: "The method is that for [four cells](#all-work-of-four-cells). Eight cells get only 38 requests a second, " +
+    "since they share two cores.",
+  command: `${warm} --counts 2`,
+  trial: `${warmTrial} --counts 2`,
+  seconds: 210,
+  figures: warmFigures(2, fewCosts, false)
+} satisfies Run<Data>
+
+export const growthEight = {
+  section: growthTwo.section,
+  method: "",
+  command: `${warm} --counts 1,8 --visits 4`,
+  trial: `${warmTrial} --counts 1,8 --visits 4`,
+  seconds: 500,
+  figures: warmFigures(8, fewCosts, true)
 } satisfies Run<Data>
 
 export const plot = (value: (figure: `${Growth.Mix}${Count}`) => number): string =>

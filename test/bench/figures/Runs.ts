@@ -12,7 +12,7 @@ import { judged, type MemoryData } from "../memory/Report.ts"
 import type { StreamResult } from "../stream/Stream.ts"
 import { day } from "./Day.ts"
 import { fronts } from "./Fronts.ts"
-import { growth, growthLarge, growthRepair } from "./Growth.ts"
+import { growth, growthEight, growthLarge, growthTwo, growthWarm } from "./Growth.ts"
 import { clients, loneWrites, million, web } from "./OneProcess.ts"
 import { peak, peakClients } from "./Peak.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
@@ -204,9 +204,11 @@ export const runs = {
   stream,
   failover,
   fronts,
+  growthWarm,
+  growthTwo,
+  growthEight,
   growth,
   growthLarge,
-  growthRepair,
   cells,
   gossip,
   twitter: replayOf(

@@ -34,7 +34,6 @@ const countMax = 8
 
 const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenario, options: BenchOptions) {
   const { seconds, seed } = options
-  const idleSeconds = options.more.has("idle") ? rates(options, "idle", []) : []
   yield* say(`${part}, ${count}: starting, and loading ${data.people} people`)
   const layout = yield* start
   const people = yield* DataSets.load(layout.cells, data, seed)
@@ -77,13 +76,9 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
   })
   const reads = yield* costOf(false)
   const withWrites = yield* costOf(true)
-  const idle = yield* Effect.forEach(
-    idleSeconds,
-    (period) => Effect.map(countWork(Effect.sleep(1_000 * period)), ([, counted]) => counted)
-  )
   const isFrozen = part === "small" && count === Report.judgedCells
   const freeze = isFrozen ? yield* Freeze.measure(layout, people, random) : undefined
-  return { part, count, rest, reads, withWrites, idle, freeze } satisfies Report.Run
+  return { part, count, rest, reads, withWrites, freeze } satisfies Report.Run
 }, Effect.scoped)
 
 const run = Effect.fnUntraced(function*(options: BenchOptions) {
@@ -120,7 +115,6 @@ export const growth: Bench = {
   about: "the work of a request, a post and an idle second, with more fronts or cells",
   options: {
     counts: "numbers of cells or fronts, separated by commas (1,2,4,8)",
-    idle: "seconds of idle periods after the visits with cold caches, separated by commas (none)",
     people: "people who visit (4000)",
     visits: `visits per second in the part warm (${warmVisitsPerSecond})`,
     parts: "small, large: cells with cold caches, with either data set; fronts; added: as many newcomers in a second " +

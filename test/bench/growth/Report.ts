@@ -27,8 +27,6 @@ export interface Run {
   readonly rest: Work.Counted
   readonly reads: Cost
   readonly withWrites: Cost
-  /** Consecutive periods without requests, after the visits. They are long enough to show the cost of repair. */
-  readonly idle: ReadonlyArray<Work.Counted>
   readonly freeze: Freeze | undefined
 }
 
@@ -40,7 +38,7 @@ export const total = ({ work }: Cost): Work.Work => Work.sum(work)
 export const busiest = ({ work }: Cost): Work.Work => work.toSorted((a, b) => b.buffers - a.buffers)[0]!
 
 /** Statements per second in all databases, without repair. */
-export const atRest = ({ rest }: Run): number => Work.sum(rest.work).statements / rest.seconds
+const atRest = ({ rest }: Run): number => Work.sum(rest.work).statements / rest.seconds
 
 /** All buffers of the first database during the visits with writes. */
 export const firstDatabase = ({ withWrites }: Run): number => withWrites.work[0]!.buffers * withWrites.requests
@@ -74,19 +72,6 @@ const restTable = (runs: ReadonlyArray<Run>): Table => ({
       { buffers, statements }
     ) => [statements / rest.seconds, buffers / rest.seconds])
   ])
-})
-
-const idleTable = (runs: ReadonlyArray<Run>): Table => ({
-  title: "Repair in the idle periods after the visits, per second in all databases",
-  columns: ["part", "cells", "seconds", "repair: buffers", "all work: buffers", "all work: statements"],
-  rows: runs.flatMap(({ count, idle, part }) =>
-    idle.map(({ all, repair, seconds }) => [
-      part,
-      count,
-      seconds,
-      ...[repair.buffers, all.buffers, all.statements].map((sum) => sum / seconds)
-    ])
-  )
 })
 
 export const atMost = (what: string, measured: number, limit: number): Goal => ({
@@ -159,8 +144,7 @@ export const of = (runs: ReadonlyArray<Run>): Report<ReadonlyArray<Run>> => {
     tables: runs.length === 0 ? [] : [
       costTable(runs, "reads"),
       costTable(runs, "withWrites"),
-      restTable(runs),
-      ...runs.some(({ idle }) => idle.length > 0) ? [idleTable(runs)] : []
+      restTable(runs)
     ],
     charts: small.has(1) ? [chartOf([...small.keys()], (mix, count) => busiest(small.get(count)![mix]).buffers)] : [],
     goals: runs.flatMap((run) => goalsOf(run, runs)),
