@@ -75,7 +75,9 @@ describe("a write", () => {
       }
       const later = yield* me.ok("POST", "v1/statuses", { status: "@club Hi", scheduled_at: tomorrow() })
       const [path, message] = [`v1/scheduled_statuses/${later.id}`, { status: "For me", visibility: "direct" }]
-      assert.match(yield* me.refusal("PUT", path, message), /^422 .*empty group_id/)
+      for (const edit of [message, { visibility: "direct", group_id: "" }, { ...message, group_id: club.id }]) {
+        assert.match(yield* me.refusal("PUT", path, edit), /^422 .*empty group_id/)
+      }
       assert.include((yield* me.ok("PUT", path, { ...message, group_id: "" })).params, { visibility: "direct" })
       const asked = yield* client.post(ann, "Tea?", { poll })
       const short = { ...poll, expires_in: 0 }

@@ -19,8 +19,9 @@ import type { StatusInput } from "../StatusInput.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
 const namesFeeds = Input.has("feeds")
-const namesGroup = Input.has("group_id")
-const directInGroup = invalid("A group's post cannot be a direct message. To leave the group, send an empty group_id")
+const directInGroup = invalid(
+  "A group's post cannot be a direct message. To leave the group, remove its @name, and send an empty group_id"
+)
 const decodeVisibility = Input.decoder(Schema.Struct({ visibility: Schema.optionalKey(Schema.Unknown) }))
 
 /** Single fields change the poll, and a whole poll replaces it. An empty poll removes it, and so do pictures. */
@@ -53,13 +54,13 @@ export const draftOf = Effect.fnUntraced(function*(
     status: HandedBack.restoredIn(sent.status ?? kept.text, before, group?.username, deps.settings.publicUrl),
     visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
   }
-  const isMessage = typeof fields.visibility === "string" && Audience.meansMessage(fields.visibility)
-  if (group && isMessage && !namesGroup(request.fields)) return yield* Effect.fail(directInGroup)
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
   // An external id and feeds belong to the app that scheduled the post, whichever app edits it.
   const asked = { ...read, app: before.app ?? read.app, externalId }
   const content = yield* NewStatus.checkContent(deps, asked)
   const audience = yield* NewStatus.decideAudience(deps, asked, content)
+  const isMessage = typeof fields.visibility === "string" && Audience.meansMessage(fields.visibility)
+  if (isMessage && audience.placed.group !== undefined) return yield* Effect.fail(directInGroup)
   const keepsFeeds = !namesFeeds(request.fields) && audience.quoting.visibility === "public"
   const draft = yield* NewStatus.buildDraft(asked, content, keepsFeeds ? { ...audience, feeds: { feeds } } : audience)
   return (yield* AllowedMentions.refusalOf(deps, me.id, asked.input.allowed_mentions, content.mentions)) ?? draft
