@@ -121,12 +121,12 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
       yield* hasRows(west, `restrictions WHERE account = ${successor.id} AND suspended_at IS NOT NULL`, 1)
 
       // After a restore, only the other datacenter knows whether a closed account was filled.
-      for (const finished of [false, true]) {
+      for (const finished of [false, true, undefined]) {
         yield* query(west, `DELETE FROM account_moves WHERE former = ${id}`)
         const known = [{ former: BigInt(id), successor: successor.id, username: "sam", finished }]
         yield* west.run(SqlClient.SqlClient.use((sql) => AdoptAccounts.moves(sql, known)))
         assert.deepStrictEqual(yield* query(west, `SELECT finished FROM account_moves WHERE former = ${id}`), [{
-          finished
+          finished: finished !== false
         }])
       }
     })
