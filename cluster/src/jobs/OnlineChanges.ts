@@ -15,7 +15,8 @@ const round = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const next = Effect.map(OnlineChanges.pending(sql), (pending) => {
     Metrics.schemaChangesPending.value = pending.length
-    return pending[0]
+    // An index that is built may wait a whole roll for the drop of the index that it replaces.
+    return pending.find(({ share }) => share < 1) ?? pending[0]
   })
   let change = yield* next
   if (change === undefined) return
