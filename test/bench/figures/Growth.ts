@@ -96,13 +96,13 @@ const warmTrial = `growth --parts warm ${trial}`
 
 export const growthWarm = {
   section: "All work of four cells",
-  method: "This bench sums all work of all cells, also repair and polls. 400 people each follow 20 others, and make " +
+  method: "This bench sums the work of all cells, also repair and polls. 400 people each follow 20 others, and make " +
     "85 requests a second. A visit has eight reads and a like, and every second visit writes a post. After a minute " +
     "of visits the caches are warm, and the next minute is measured. Half a minute without requests follows, and " +
     "then 40 posts a second without reads.\n\n" +
     "At these rates few changes share a message or a transaction, so fixed costs weigh more than on a busy site. The " +
-    "WAL includes the page images after a checkpoint. Postgres runs without `fsync`, and its count of statements " +
-    "leaves out `BEGIN` and `COMMIT`.",
+    "visits and the posts each begin with a checkpoint, so their WAL includes page images. Postgres runs without " +
+    "`fsync`. `BEGIN`, `COMMIT` and the CPU time of NATS are not counted.",
   command: `${warm} --counts 1,4`,
   trial: `${warmTrial} --counts 1,4`,
   repeats: 3,

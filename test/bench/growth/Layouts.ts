@@ -36,7 +36,8 @@ const postgresSettings = {
   fsync: "off",
   max_connections: "500",
   shared_preload_libraries: "pg_stat_statements",
-  "pg_stat_statements.max": "20000"
+  "pg_stat_statements.max": "20000",
+  "pg_stat_statements.track_utility": "off"
 }
 
 const runners = 2

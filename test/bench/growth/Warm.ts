@@ -1,4 +1,4 @@
-/** Measures all that a site with warm caches costs its operator: nothing is left out, and nothing is subtracted. */
+/** Measures all work of Rookery and Postgres in a site with warm caches, also repair and polls. */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Array as Arrays, Effect, Record } from "effect"
 import * as Words from "../archive/Words.ts"
@@ -64,6 +64,8 @@ export const measure = Effect.fnUntraced(function*(cells: number, plan: Plan) {
   const site = yield* Layouts.cells(cells)
   const people = yield* DataSets.load(site.cells, DataSets.small(plan.people, seed), seed)
   const count = yield* meter(site)
+  // Page images follow a checkpoint, so each measurement of writes begins with one.
+  const checkpoint = site.cells[0]!.sql`CHECKPOINT`
   const random = Seeded.make(seed)
 
   yield* say(`warm, ${cells}: visits`)
@@ -78,8 +80,7 @@ export const measure = Effect.fnUntraced(function*(cells: number, plan: Plan) {
   })
   const secondHalf = Effect.gen(function*() {
     yield* Effect.sleep(1_000 * seconds)
-    // Page images follow a checkpoint, so every run begins with one.
-    yield* site.cells[0]!.sql`CHECKPOINT`
+    yield* checkpoint
     return { from: performance.now(), ...yield* count(Effect.sleep(1_000 * seconds)), until: performance.now() }
   })
   const [all, visits] = yield* Effect.all([play, secondHalf], { concurrency: 2 })
@@ -93,6 +94,7 @@ export const measure = Effect.fnUntraced(function*(cells: number, plan: Plan) {
     const write = Visits.request(person.cell.port, person, "statuses", { status: Words.text(random) })
     return Effect.delay(write, 1_000 * i / postsPerSecond)
   })
+  yield* checkpoint
   // The last posts need up to a second to reach the other cells.
   const posts = yield* count(Effect.andThen(Effect.all(writes, { concurrency: "unbounded" }), Effect.sleep(1_000)))
 
