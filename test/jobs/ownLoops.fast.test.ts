@@ -12,6 +12,7 @@ it("no source repeats work by itself, unless it has a reason here", () => {
     "packages/front/src/admission/Overload.ts": "measures the event loop",
     "packages/front/src/http/Server.ts": "only while the server closes",
     "packages/datacenters/src/http/WebSocketForwarding.ts": "a released function that has no scope",
+    "packages/datacenters/src/gossip/RepairLoop.ts": "starts its jobs again when they change their runner",
     "packages/store/src/db/connections/PrimaryWatch.ts": "within a round",
     "packages/store/src/replicas/GuardedConnection.ts": "within a read",
     "cluster/src/admin/AdminInvalidations.ts": "within a round",

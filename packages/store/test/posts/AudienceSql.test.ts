@@ -63,7 +63,7 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("aud
       for (
         const [query, ...conditions] of [
           ["SELECT post_id FROM post_tags p WHERE tag = 'a' AND", AudienceSql.isPublic("p"), "is_public(visibility)"],
-          [`${posts} author = 1 AND`, AudienceSql.isOpen("p"), "is_open(visibility)"],
+          [`${posts} author = 1 AND content <> 1 AND`, AudienceSql.isOpen("p"), "is_open(visibility)"],
           [posts, AudienceSql.isMessageOrInPrivateGroup("p"), "is_message_or_in_private_group(visibility)"],
           [posts, `${AudienceSql.groupOf("p")} = 7`]
         ]
