@@ -62,7 +62,8 @@ it("each figure of the README is the median of three runs, and so is its baselin
 })
 
 it("a figure that a result lacks is named, and the others are published", () => {
-  const data = { figures: [{ origins: 1, messages: 10, announcementsPerSecond: 12_345 }], bare: [] }
+  const ownPosts = { likesPerSecond: 1, scannedPerSecond: 1 }
+  const data = { figures: [{ origins: 1, messages: 10, announcementsPerSecond: 12_345 }], bare: [], ownPosts }
   const { problems, published } = pick(runs, {
     gossip: { command: "gossip", version: "1.0", machine, repeats: [data] }
   })

@@ -153,7 +153,8 @@ const cells = {
 
 const gossip = {
   section: "Cells",
-  method: "A link carries one cell's posts to another. Its time counts from the received bytes to the commit.",
+  method:
+    "A link carries one cell's posts and likes to another, in full batches. Its time counts from the received bytes to the commit.",
   command: "gossip --announcements 30000 --million 1000",
   trial: "gossip --scale 0.1 --million 1000",
   seconds: 50,
@@ -166,7 +167,9 @@ const gossip = {
         what: "plain `INSERT`s of as many rows",
         of: ({ bare }) => one(bare, ({ connections }) => connections === 1).postsPerSecond
       }
-    }
+    },
+    likes: { what: "likes that one link stores per second", unit: unit(), of: (data) => data.ownPosts.likesPerSecond },
+    scans: { what: "posts that repair scans per second", unit: unit(), of: (data) => data.ownPosts.scannedPerSecond }
   }
 } satisfies Run<GossipData>
 

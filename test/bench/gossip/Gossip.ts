@@ -1,7 +1,6 @@
 /** Measures how many announcements per second a datacenter applies, from received bytes to the commit. */
 import * as Datacenters from "@rookery/datacenters/Datacenters"
 import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
-import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
@@ -10,6 +9,7 @@ import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
 import type { Table } from "../harness/Table.ts"
 import * as Bare from "./Bare.ts"
 import * as Digests from "./Digests.ts"
+import * as OwnPosts from "./OwnPosts.ts"
 import * as RemoteChanges from "./RemoteChanges.ts"
 
 interface GossipFigure {
@@ -26,6 +26,7 @@ export interface GossipData {
   readonly figures: ReadonlyArray<GossipFigure>
   readonly bare: ReadonlyArray<Bare.BareFigure>
   readonly digests: ReadonlyArray<Digests.DigestFigure>
+  readonly ownPosts: { readonly likesPerSecond: number; readonly scannedPerSecond: number }
 }
 
 const topology = Datacenters.make(
@@ -47,10 +48,7 @@ const database = Effect.gen(function*() {
 })
 
 const read = (origin: number, messages: ReadonlyArray<Uint8Array>) =>
-  messages.flatMap((message) => {
-    const decoded = GossipMessage.decode(topology, origin, message)
-    return decoded._tag === "Changes" ? decoded.changes : []
-  })
+  RemoteChanges.changesIn(topology, origin, messages)
 
 /** Applies the messages of one origin, `each` messages in a transaction. Returns the number of changes. */
 const applyAll = (
@@ -133,38 +131,52 @@ const run = (options: BenchOptions) =>
     const million = whole(options, "million", Math.round(1_000_000 * options.scale))
     const random = Seeded.make(options.seed)
     const context = yield* database
-    const { bare, digests, figures } = yield* Effect.provideContext(
+    const { bare, digests, figures, ownPosts } = yield* Effect.provideContext(
       Effect.gen(function*() {
         yield* (yield* GossipStore.GossipStore).enable
         yield* RemoteChanges.insertPeople(topology)
         yield* measureOnce(1, 4, Math.min(posts, 20_000), random)
         const figures = yield* Effect.forEach(ways, ([origins, each]) => measureOnce(origins, each, posts, random))
         const bare = yield* measureBare(posts, random)
-        return { figures, bare, digests: yield* Digests.measure(million) }
+        const own = yield* OwnPosts.insert(posts)
+        const ownPosts = {
+          likesPerSecond: yield* OwnPosts.likesPerSecond(topology, own),
+          scannedPerSecond: yield* OwnPosts.scannedPerSecond(own)
+        }
+        return { figures, bare, ownPosts, digests: yield* Digests.measure(million) }
       }),
       context
     )
     const best = Math.max(...figures.map((figure) => figure.announcementsPerSecond))
     return {
-      tables: [comparing(digests), {
-        title: "Announcements applied by one datacenter, from bytes to the commit",
-        columns: [
-          "origins",
-          "messages a transaction, 500 posts each",
-          "announcements/s",
-          "bytes each",
-          "rows of fan-out"
-        ],
-        rows: figures.map((
-          figure
-        ) => [
-          figure.origins,
-          figure.messages,
-          figure.announcementsPerSecond,
-          Math.round(figure.bytesPerAnnouncement * 10) / 10,
-          figure.fanouts
-        ])
-      }, Bare.bareTable(bare)],
+      tables: [
+        comparing(digests),
+        {
+          title: "Announcements applied by one datacenter, from bytes to the commit",
+          columns: [
+            "origins",
+            "messages a transaction, 500 posts each",
+            "announcements/s",
+            "bytes each",
+            "rows of fan-out"
+          ],
+          rows: figures.map((
+            figure
+          ) => [
+            figure.origins,
+            figure.messages,
+            figure.announcementsPerSecond,
+            Math.round(figure.bytesPerAnnouncement * 10) / 10,
+            figure.fanouts
+          ])
+        },
+        Bare.bareTable(bare),
+        {
+          title: "Own posts, per second",
+          columns: ["likes of another datacenter that are applied", "posts that repair scans"],
+          rows: [[ownPosts.likesPerSecond, ownPosts.scannedPerSecond]]
+        }
+      ],
       charts: [],
       goals: [{
         what: "announcements applied and committed per second",
@@ -172,13 +184,14 @@ const run = (options: BenchOptions) =>
         measured: `${best}`,
         isMet: best >= goal
       }],
-      data: { figures, bare, digests }
+      data: { figures, bare, digests, ownPosts }
     }
   })
 
 export const gossip: Bench<GossipData> = {
   name: "gossip",
-  about: "announcements of other datacenters applied per second, compared with plain inserts; digests of a day",
+  about:
+    "announcements of other datacenters applied per second, compared with plain inserts; likes; scans and digests of a day",
   options: {
     announcements: "announcements in each measurement (100,000 × scale)",
     million: "posts of a day for the digests, then four times as many (1,000,000 × scale)"

@@ -10,7 +10,7 @@ import type * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
-const authorsEach = 5_000
+export const authorsEach = 5_000
 const readers = 1_000
 
 /** Shares of authors with a follower in this datacenter, and of posts that are replies or reposts. */
@@ -18,7 +18,7 @@ const followedShare = 0.3
 const replyShare = 0.3
 const repostShare = 0.15
 
-const authorId = (origin: number, n: number) =>
+export const authorId = (origin: number, n: number) =>
   Snowflake.make(Date.UTC(2026, 0, 1) + n, 100 * origin + 1, 0) as AccountId
 
 const profile = (origin: number, n: number): ReplicatedChange => ({
@@ -70,6 +70,12 @@ export const insertPeople = (datacenters: Datacenters) =>
     yield* makeReaders(sql)
     yield* makeFollowers(sql, followedShare)
     yield* Autovacuum.withHousekeeping(sql, "ANALYZE")
+  })
+
+export const changesIn = (datacenters: Datacenters, origin: number, messages: ReadonlyArray<Uint8Array>) =>
+  messages.flatMap((message) => {
+    const decoded = GossipMessage.decode(datacenters, origin, message)
+    return decoded._tag === "Changes" ? decoded.changes : []
   })
 
 let minted = 0
