@@ -3,6 +3,7 @@ import type { Datacenters } from "@rookery/datacenters/Datacenters"
 import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
+import * as Retention from "@rookery/datacenters/rows/Retention"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Autovacuum from "@rookery/testkit/databases/Autovacuum"
@@ -38,6 +39,8 @@ const perSecond = <A, E, R>(count: number, work: Effect.Effect<A, E, R>): Effect
 /** The time counts from the received bytes to the commit, with counters and notifications. */
 export const likesPerSecond = Effect.fnUntraced(function*(topology: Datacenters, posts: ReadonlyArray<PostId>) {
   const [gossip, sql] = [yield* GossipStore, yield* SqlClient.SqlClient]
+  // Only a sparse datacenter counts single likes, as new ones do by default.
+  yield* Retention.raise(sql, 7 * 86_400_000)
   const likes = posts.flatMap((post, i) =>
     Arrays.makeBy(likesEach, (k): ReplicatedChange => {
       const account = authorId(1, (likesEach * i + k) % authorsEach)
