@@ -67,14 +67,20 @@ layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 200_000 }
       const { east, signUp, south, west } = yield* Site
       const { id } = yield* signUp(east, "otto")
       for (const at of [east, west, south]) {
-        yield* query(at, "INSERT INTO machine_leases (machine, holder, expires_at) VALUES (2000, 'old/1', 9e15)")
-        yield* query(at, "INSERT INTO lease_levels VALUES (2000, 'old/1', 7)")
+        // A lease without its level would count as that of a much older release.
+        yield* query(
+          at,
+          `WITH leased AS (INSERT INTO machine_leases (machine, holder, expires_at) VALUES (2000, 'old/1', 9e15))
+          INSERT INTO lease_levels VALUES (2000, 'old/1', 7)`
+        )
         yield* hasRows(east, "datacenter_levels WHERE level = 7", at === east ? 0 : 1)
         assert.match(String(yield* Effect.flip(move(east, "otto", west))), /0\.11 still runs.*finish the upgrade/)
         assert.deepInclude(yield* named(east, "otto"), { id: BigInt(id), disabledAt: null })
         assert.isEmpty(yield* query(east, `SELECT FROM account_moves WHERE former = ${id}`))
-        yield* query(at, "DELETE FROM lease_levels WHERE machine = 2000")
-        yield* query(at, "DELETE FROM machine_leases WHERE machine = 2000")
+        yield* query(
+          at,
+          "WITH level AS (DELETE FROM lease_levels WHERE machine = 2000) DELETE FROM machine_leases WHERE machine = 2000"
+        )
         yield* hasRows(east, "datacenter_levels WHERE level = 7", 0)
       }
       assert.strictEqual(yield* move(east, "otto", west), "otto_east")

@@ -85,7 +85,7 @@ const look = async (cast, viewers) => {
 
 /** The only tables in which the result may differ from the backup and from the present database. */
 const bookkeeping = `activity_progress cluster_settings group_counts lease_levels machine_leases replicated_rows
-  replicated_tables search_progress`
+  replicated_tables search_progress trend_progress`
 const neverReturn = "active_days known_places notifications oauth_tokens write_keys"
 const counters = "authors polls post_counts quote_counts readers tags"
 const recordsOfDeletions = "deleted_private_groups ended_groups ended_relations media post_changes retired_usernames"
