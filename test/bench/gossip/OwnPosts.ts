@@ -1,6 +1,7 @@
 /** Measures what a datacenter's own posts cost it with full batches: the likes of other datacenters, and repair. */
 import type { Datacenters } from "@rookery/datacenters/Datacenters"
 import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import { listedKinds } from "@rookery/datacenters/gossip/RepairRanges"
 import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
 import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
 import * as Retention from "@rookery/datacenters/rows/Retention"
@@ -14,8 +15,6 @@ import { authorId, authorsEach, changesIn } from "./RemoteChanges.ts"
 const likesEach = 3
 /** As in a transaction of the applier, and in a scan of repair. */
 const [likesAtOnce, scannedAtOnce] = [5_000, 20_000]
-/** The kinds of records that repair reads for a range of post ids. */
-const kinds = ["posts", "direct", "references", "polls"] as const
 
 /** Inserts posts of the last hour, a millisecond apart, without announcing them. */
 export const insert = Effect.fnUntraced(function*(count: number) {
@@ -59,7 +58,7 @@ export const scannedPerSecond = Effect.fnUntraced(function*(posts: ReadonlyArray
   const gossip = yield* GossipStore
   const scan = (ids: Arrays.NonEmptyArray<PostId>) =>
     Effect.forEach(
-      kinds,
+      listedKinds,
       (kind) =>
         gossip.scan([{ kind, from: ids[0], to: ids.at(-1)! + 1n, deletedAfter: 0, withFollowers: true }], scannedAtOnce)
     )

@@ -14,7 +14,7 @@ export const day = 24 * hour
 export const skewMillisMax = ({ graceMillis }: GossipSettings): number => graceMillis / 5
 
 /** The owner lists the changes of these records, so they need no frequent comparison. Each kind reads the post's row. */
-const listedKinds: ReadonlyArray<GossipKind> = ["posts", "direct", "references", "polls"]
+export const listedKinds: ReadonlyArray<GossipKind> = ["posts", "direct", "references", "polls"]
 const countKinds: ReadonlyArray<GossipKind> = ["counts", "accountCounts"]
 const byId: ReadonlyArray<GossipKind> = [...listedKinds, "accounts", ...countKinds]
 const byBucket: ReadonlyArray<GossipKind> = ["follows", "answers", "blocks", "likes"]
