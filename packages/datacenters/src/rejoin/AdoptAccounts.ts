@@ -98,8 +98,9 @@ export const endPastSuspensions = Effect.fnUntraced(function*(sql: SqlClient.Sql
 
 /**
  * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its
- * account is open, or suspended after the other datacenter has finished it. A move away must run again, since local followers are
- * back with the former account. Returns the usernames of the moves away.
+ * account is open, or if the other datacenter has finished it. 0.11 does not say so, and there a suspended account counts
+ * as filled. A move away must run again, since local followers are back with the former account. Returns the usernames of
+ * the moves away.
  */
 export const moves = (
   sql: SqlClient.SqlClient,
@@ -108,6 +109,7 @@ export const moves = (
     WITH stored AS (
       INSERT INTO account_moves AS m (former, successor, username, finished)
       SELECT i.*, a.id = i.successor AND (a.disabled_at IS NULL
+        OR i.former = ANY(${int8s(known.filter(({ finished }) => finished).map(({ former }) => former))})
         OR (EXISTS (SELECT FROM restrictions WHERE account = a.id AND suspended_at IS NOT NULL)
           AND i.former <> ALL(${
             int8s(known.filter(({ finished }) => finished === false).map(({ former }) => former))
