@@ -1,6 +1,5 @@
 /** Tests datacenters while the links between them are cut, and after the links are restored. */
 import { assert, describe, it } from "@effect/vitest"
-import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Settings } from "@rookery/entities/Settings"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
@@ -10,7 +9,7 @@ import { inject } from "vitest"
 import { cutLink, follow, healLink, homeOf, publish, remove, until, waitForPost } from "./inProcess/Actions.ts"
 import * as Deployment from "./inProcess/Deployment.ts"
 import * as Scenario from "./inProcess/Scenario.ts"
-import { agreement } from "./inProcess/Verify.ts"
+import { agreement, isQuiet } from "./inProcess/Verify.ts"
 
 const limitMillis = 180_000
 const agreeMillis = 60_000
@@ -144,14 +143,8 @@ describe("datacenters with cut links", () => {
       yield* agreement(scenario, agreeMillis)
       for (const other of [west, south]) cutLink(deployment, east, other)
       const posts = [yield* publish(bob, "ahead"), yield* publish(cat, "behind")]
-      // Both datacenters have sent everything before the server loses it.
-      yield* until(
-        "everything is sent",
-        Effect.map(
-          Effect.forEach([west, south], (at) => at.run(Effect.flatMap(GossipStore, (gossip) => gossip.backlog))),
-          (left) => left.every(({ rows }) => rows === 0)
-        )
-      )
+      // Both datacenters have sent everything, also the authors' counters, before the server loses it.
+      yield* Effect.forEach([west, south], (at) => until("everything is sent", Effect.isSuccess(isQuiet(at))))
       for (const other of [west, south]) {
         yield* deployment.network.wipe(other.name)
         healLink(deployment, east, other)

@@ -27,7 +27,7 @@ const contentMillis = 20_000
 const ownerOf = (scenario: Scenario, account: bigint): Datacenter =>
   scenario.people.find(({ id }) => id === account)!.datacenter
 
-const isQuiet = (at: Datacenter) =>
+export const isQuiet = (at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const unsent = yield* (yield* GossipStore).backlog
     const undone = yield* (yield* OutboxStore).backlog

@@ -41,8 +41,11 @@ export const followClock = ({ context, progress }: ScanState, least: number, mos
   progress.skewMillis = Math.abs(skew) <= skewMillisMax(context.settings) ? 0 : skew
 }
 
-export const rangesNow = (context: GossipContext, origin: number) =>
-  Effect.zipWith(idTime, leadMillis, (now, lead) => rangesAt(context, origin, now, lead))
+/** The ranges up to the time of the clock that is further ahead: this datacenter's, or the origin's by `skewMillis`. */
+export const rangesNow = (context: GossipContext, origin: number, skewMillis: number = 0) => {
+  const ahead = Math.max(skewMillis, 0)
+  return Effect.zipWith(idTime, leadMillis, (now, lead) => rangesAt(context, origin, now + ahead, lead + ahead))
+}
 
 export const make = (deps: Deps, origin: number) =>
   Effect.map(idTime, (now): ScanState => {
