@@ -233,7 +233,10 @@ scenario("a mail that has waited in a long pause outlasts a passing failure", {}
   assert.deepStrictEqual(t.got, ["cat@rookery.example"])
 })
 
-scenario("a new password ends the pause, and so does a test mail that arrives", { isOwners: true }, function*(t) {
+// A second front would keep the old password for a moment, and could begin a pause of its own with it.
+const ofOwner = { fronts: 1, isOwners: true }
+
+scenario("a new password ends the pause, and so does a test mail that arrives", ofOwner, function*(t) {
   const save = (password: string) =>
     t.owner.as("PUT", "/api/x/admin/mail", {
       host: "127.0.0.1",
