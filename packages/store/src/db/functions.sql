@@ -8,6 +8,13 @@ CREATE FUNCTION millis_of(at timestamptz) RETURNS bigint LANGUAGE sql IMMUTABLE 
   SELECT floor(extract(epoch FROM at) * 1000)::bigint
 $$;
 
+-- For a statement that writes rows by their ctid. Fails as a conflict if it has missed one, so that the store retries.
+CREATE FUNCTION check_none_missed(wanted bigint, written bigint) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+  IF written < wanted THEN RAISE serialization_failure USING MESSAGE = 'another transaction has changed a row'; END IF;
+  RETURN true;
+END $$;
+
 -- Makes a table replicated, with the rows that it has. Migrations call it.
 CREATE FUNCTION replicate_table(of_table text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE

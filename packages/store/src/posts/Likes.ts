@@ -56,10 +56,13 @@ const favourite = `${notificationKind.favourite}::smallint`
 
 const undone = `SELECT p.author, ${favourite}, u.account, p.id FROM unset u JOIN post p ON p.id = u.post_id`
 
+const unliked = "input WHERE NOT liked AND known IS NOT NULL"
+const newEmoji = "input WHERE liked AND NOT blocked AND emoji IS NOT NULL AND known IS NOT NULL"
+
 /** Most batches have no unlike, and get a statement without these parts. */
 const unlikes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
   unset AS (
-    DELETE FROM likes WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE NOT liked AND known IS NOT NULL))
+    DELETE FROM likes WHERE ctid = ANY(ARRAY(SELECT known FROM ${sql.literal(unliked)}))
     RETURNING account, post_id
   ), ${sql.literal(Undos.record("like", "unset", "post_id"))}, ${withdrawNotifications(sql, sql.literal(undone))}`
 const noUnlikes = "unset AS (SELECT * FROM set_now WHERE false)"
@@ -74,8 +77,15 @@ const reactions = `, surplus AS MATERIALIZED (${ReactionSql.surplusOf("asked")})
     FROM asked a
   ), emoji_changed AS (
     UPDATE likes l SET emoji = (SELECT emoji FROM input WHERE known = l.ctid)
-    WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE liked AND NOT blocked AND emoji IS NOT NULL AND known IS NOT NULL))
+    WHERE ctid = ANY(ARRAY(SELECT known FROM ${newEmoji})) RETURNING 1
   )`
+
+/**
+ * A `ctid` keeps the plan good at any size, but misses a row that another transaction changes meanwhile. This condition
+ * then fails the statement, and the store retries.
+ */
+const hasAllOf = (wanted: string, written: string): string =>
+  `check_none_missed((SELECT count(*) FROM ${wanted}), (SELECT count(*) FROM ${written}))`
 
 const isNew = "liked AND NOT blocked AND known IS NULL"
 const candidates = `SELECT author, ${favourite}, account, post_id, false FROM input WHERE ${isNew}`
@@ -119,6 +129,8 @@ const write = (
   const postIds = rows.map((row) => row.postId)
   const accounts: ReadonlyArray<AccountId> = rows.map((row) => row.account)
   const hasEmoji = rows.some(({ emoji }) => emoji !== undefined)
+  const hasUnlikes = rows.some(({ liked }) => !liked)
+  const checks = [hasUnlikes && hasAllOf(unliked, "unset"), hasEmoji && hasAllOf(newEmoji, "emoji_changed")]
   const emoji = hasEmoji ? sql`, ${texts(rows.map((row) => row.emoji ?? null))}` : sql.literal("")
   const columns = sql.literal(hasEmoji ? ", emoji" : "")
   return Effect.map(
@@ -139,10 +151,11 @@ const write = (
       )${sql.literal(hasEmoji ? reactions : "")}, set_now AS (
         INSERT INTO likes (account, post_id${columns}) SELECT account, post_id${columns} FROM input
         WHERE ${sql.literal(isNew)} ORDER BY place ${sql.literal(onConflict)} RETURNING account, post_id
-      ), ${rows.every((row) => row.liked) ? sql.literal(noUnlikes) : unlikes(sql)},
+      ), ${hasUnlikes ? unlikes(sql) : sql.literal(noUnlikes)},
       ${createNotifications(sql, sql.literal(candidates))}, ${announce}, ${sql.literal(countsAfter)}
       SELECT (SELECT json_agg(counters) FROM counters) AS posts, (${sql.literal(unusualStates)}) AS states,
-        ${sql.literal(outbox)} AS outbox`,
+        ${sql.literal(outbox)} AS outbox
+      WHERE ${sql.and(checks.filter((check) => check !== false))}`,
     ([row]) => committedOf(row!, rows, places)
   )
 }

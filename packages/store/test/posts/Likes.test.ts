@@ -11,6 +11,21 @@ import * as Database from "../Database.ts"
 const { people, post } = Database
 const likeOf = ({ id }, by, liked = true) => ({ postId: id, account: by.id, liked })
 
+/** Commits `changes` while the transaction of `other` holds its locks. */
+const commitBehind = Effect.fnUntraced(function*(other, changes) {
+  const [posts, sql] = [yield* PostStore, yield* SqlClient.SqlClient]
+  const [written, mayCommit] = [Latch.makeUnsafe(), Latch.makeUnsafe()]
+  yield* Effect.forkChild(sql.withTransaction(Effect.all([other, written.open, mayCommit.await])))
+  yield* written.await
+  const actor = yield* Effect.forkChild(posts.commitLikes(changes))
+  yield* Effect.repeat(
+    sql`SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`,
+    { until: (rows) => rows.length > 0, schedule: Schedule.spaced(5) }
+  )
+  yield* mayCommit.open
+  return yield* Fiber.join(actor)
+})
+
 layer(Database.layer, { excludeTestServices: true })("a batch of likes", (it) => {
   it.effect("returns counters and states, and has one claimed outbox row for all its notifications", () =>
     Effect.gen(function*() {
@@ -41,25 +56,30 @@ layer(Database.layer, { excludeTestServices: true })("a batch of likes", (it) =>
 
   it.effect("counts a like once that another writer commits meanwhile", () =>
     Effect.gen(function*() {
-      const [posts, sql] = [yield* PostStore, yield* SqlClient.SqlClient]
+      const posts = yield* PostStore
       const [ann, bob, cid] = yield* people(3)
       const hers = yield* post(ann)
-      const [written, mayCommit] = [Latch.makeUnsafe(), Latch.makeUnsafe()]
-      yield* Effect.forkChild(
-        sql.withTransaction(Effect.all([posts.setLikes([likeOf(hers, bob)]), written.open, mayCommit.await]))
-      )
-      yield* written.await
-      const actor = yield* Effect.forkChild(posts.commitLikes([likeOf(hers, bob), likeOf(hers, cid)]))
-      yield* Effect.repeat(
-        sql`SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`,
-        {
-          until: (rows) => rows.length > 0,
-          schedule: Schedule.spaced(5)
-        }
-      )
-      yield* mayCommit.open
-      const { announced, posts: after } = yield* Fiber.join(actor)
+      const { announced, posts: after } = yield* commitBehind(posts.setLikes([likeOf(hers, bob)]), [
+        likeOf(hers, bob),
+        likeOf(hers, cid)
+      ])
       assert.deepStrictEqual([after.get(hers.id)!.likes, announced!.notifications.length], [2, 1])
+    }))
+
+  it.effect.each([
+    { change: { liked: false }, left: [] },
+    { change: { emoji: "🎉" }, left: [{ emoji: "🎉" }] }
+  ])("applies $change to a like whose emoji another writer withholds meanwhile", ({ change, left }) =>
+    Effect.gen(function*() {
+      const [posts, sql] = [yield* PostStore, yield* SqlClient.SqlClient]
+      const [ann, bob] = yield* people(2)
+      const hers = yield* post(ann)
+      yield* posts.commitLikes([{ ...likeOf(hers, bob), emoji: "👍" }])
+      const { posts: after } = yield* commitBehind(sql`UPDATE likes SET emoji = NULL WHERE post_id = ${hers.id}`, [
+        { ...likeOf(hers, bob), ...change }
+      ])
+      assert.deepStrictEqual(yield* sql`SELECT emoji FROM likes WHERE post_id = ${hers.id}`, left)
+      assert.strictEqual(after.get(hers.id)!.likes, left.length)
     }))
 
   it.effect("shares rows of the log of engagements, whose readers get each like", () =>

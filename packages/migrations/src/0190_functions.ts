@@ -90,6 +90,14 @@ BEGIN
   PERFORM log_notified_among(array_agg((to_jsonb(coalesce(NEW, OLD)) ->> name)::bigint)) FROM unnest(TG_ARGV) name;
   RETURN NULL;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION check_none_missed(wanted bigint, written bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF written < wanted THEN RAISE serialization_failure USING MESSAGE = 'another transaction has changed a row'; END IF;
+  RETURN true;
+END $function$`,
   `CREATE OR REPLACE FUNCTION crowd_allowance(receiver bigint, in_review boolean DEFAULT false)
  RETURNS integer
  LANGUAGE plpgsql
