@@ -223,6 +223,22 @@ describe("a post of another datacenter", () => {
         )
         assert.deepStrictEqual(yield* until("it notifies", about, (types) => types.includes("mention")), ["mention"])
         yield* at(bob).remove(both.id)
+
+        // A reply notifies without the name, also after an edit has removed it.
+        const replying = { in_reply_to_id: quotable.id }
+        const named = yield* at(bob).post(`@${ann.name} one`, replying)
+        const replies = (count: number) =>
+          until(
+            `${count} replies notify`,
+            at(ann).api("/notifications?types[]=mention"),
+            (all) => all.length === count
+          )
+        yield* replies(1)
+        yield* at(bob).api(`/statuses/${named.id}`, { method: "PUT", body: { status: "one" } })
+        const plain = yield* at(bob).post("two", replying)
+        yield* until("the east has the edit", at(ann).api(`/statuses/${named.id}`), ({ edited_at }) => edited_at !== null)
+        yield* replies(2)
+        for (const { id } of [named, plain]) yield* at(bob).remove(id)
         yield* at(ann).remove(quotable.id)
 
         // While the link is cut, local data is available, and other requests get status 503.

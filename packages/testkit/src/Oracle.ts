@@ -259,11 +259,11 @@ export const isSearchedFor = (oracle: Oracle, reader: bigint, post: OraclePost):
   (isInGroup(post) && followsSource(oracle, reader, post)) ||
   isWrittenFor(oracle, reader, post.visibility === "unlisted" ? { ...post, visibility: "private" } : post)
 
-/** Whether the reader is notified of a post, because it mentions or quotes them. */
+/** Whether the reader is notified of a post, because it mentions, answers or quotes them. */
 export const isNotified = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   reader !== post.author && maySee(oracle, reader, post) && !isHidden(oracle, reader, post.author) &&
   !isInGroupAmong(oracle.mutes, reader, post) &&
-  [...mentionedIn(oracle, post), oracle.posts.get(post.quoteOf ?? 0n)?.author].includes(reader)
+  [...mentionedIn(oracle, post), ...[post.replyTo, post.quoteOf].map((id) => oracle.posts.get(id ?? 0n)?.author)].includes(reader)
 
 export const mayRepost = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   maySee(oracle, reader, post) &&

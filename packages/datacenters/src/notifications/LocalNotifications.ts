@@ -4,6 +4,7 @@
  * are checked again.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Notification from "@rookery/domain/notifications/Notification"
 import { int8s } from "@rookery/store/db/Statement"
 import { namedMembers, unlessSilenced } from "@rookery/store/groups/GroupWrites"
@@ -17,7 +18,7 @@ import {
 import { announcedOf, type ManyPayload } from "@rookery/store/outbox/OutboxTask"
 import { insertConversations, storedAsAccepted } from "@rookery/store/posts/PublishMentionsAndTags"
 import { notifyNamedPeople } from "@rookery/store/posts/PublishSteps"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import type { ClaimedNotifications } from "../gossip/GossipTypes.ts"
 import type { AppliedRelations } from "../postgres/ApplyEdges.ts"
@@ -89,10 +90,15 @@ export const ofLikes = (
  */
 const againMax = 1_000
 
+/** An older reply that names nobody was imported, or was written when such replies notified nobody. */
+const repliesAgainMillis = 7 * 86_400_000
+
 const notifyAgain = (sql: SqlClient.SqlClient, account: AccountId): Sql<void> =>
   Effect.gen(function*() {
+    const repliesFrom = Snowflake.floorAt((yield* Clock.currentTimeMillis) - repliesAgainMillis)
     const posts = yield* sql<{ id: PostId }>`
-      SELECT id FROM posts WHERE author = ${account} AND deleted_at IS NULL AND (repost_of IS NOT NULL OR mentions IS NOT NULL)
+      SELECT id FROM posts WHERE author = ${account} AND deleted_at IS NULL
+        AND (repost_of IS NOT NULL OR mentions IS NOT NULL OR reply_to IS NOT NULL AND id >= ${repliesFrom})
       ORDER BY id DESC LIMIT ${againMax}`
     yield* ofPosts(sql, posts.map((row) => row.id), false)
     yield* sql`

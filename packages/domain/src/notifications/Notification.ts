@@ -79,6 +79,16 @@ export const groupKinds = kinds.filter((kind): kind is Extract<NotificationKind,
 
 export const groupable: ReadonlyArray<NotificationKind> = kindsWith("isGroupable")
 
+/**
+ * The replies to one of a person's posts are stored as mentions with a group key: this prefix, the id of that post, and the
+ * period. Unlike other groups, each of their notifications has a post of its own, and a sender can have several.
+ */
+export const replyGroupPrefix = "reply-"
+
+/** Undefined for a key of any other group. */
+export const parentOfReplyGroup = (groupKey: string): string | undefined =>
+  groupKey.startsWith(replyGroupPrefix) ? groupKey.split("-")[1] : undefined
+
 /** Length of a period, in hours. */
 export const groupHours = 12
 

@@ -12,6 +12,8 @@ export const features = {
   removalsInMoves: 8,
   /** A reply from another datacenter invalidates the post that it answers, even if no counter changes. */
   announcedReplies: 8,
+  /** 0.11 would show the group key of a reply's notification to every app. */
+  replyGroups: 8,
   /** 0.11 chooses a runner for each origin that it repairs from. */
   repairOnOneRunner: 8
 } as const

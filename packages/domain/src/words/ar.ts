@@ -325,6 +325,7 @@ export const ar: Texts = {
     follow: (name) => `متابعة جديدة من ${name}`,
     follow_request: (name) => `طلب متابعة من ${name}`,
     mention: (name) => `إشارة إليك من ${name}`,
+    reply: (name) => `رد عليك من ${name}`,
     update: (name) => `تعديل من ${name} على منشور أعدت نشره`,
     status: (name) => `منشور جديد من ${name}`,
     poll: "انتهى استطلاع",

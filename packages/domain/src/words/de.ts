@@ -346,6 +346,7 @@ export const de: Texts = {
     follow: (name) => `${name} folgt dir jetzt`,
     follow_request: (name) => `${name} möchte dir folgen`,
     mention: (name) => `${name} hat dich erwähnt`,
+    reply: (name) => `${name} hat dir geantwortet`,
     update: (name) => `${name} hat einen Beitrag bearbeitet, den du geteilt hast`,
     status: (name) => `${name} hat etwas gepostet`,
     poll: "Eine Umfrage ist beendet",

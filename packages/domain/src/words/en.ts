@@ -366,6 +366,7 @@ export const en = {
     follow: (name: string) => `${name} followed you`,
     follow_request: (name: string) => `${name} requested to follow you`,
     mention: (name: string) => `${name} mentioned you`,
+    reply: (name: string) => `${name} replied to you`,
     update: (name: string) => `${name} edited a post you reposted`,
     status: (name: string) => `${name} posted`,
     poll: "A poll has ended",

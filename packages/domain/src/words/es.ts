@@ -344,6 +344,7 @@ export const es: Texts = {
     follow: (name) => `${name} empezó a seguirte`,
     follow_request: (name) => `${name} solicitó seguirte`,
     mention: (name) => `${name} te mencionó`,
+    reply: (name) => `${name} te respondió`,
     update: (name) => `${name} editó una publicación que republicaste`,
     status: (name) => `${name} publicó algo`,
     poll: "Una encuesta ha terminado",

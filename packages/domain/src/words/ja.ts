@@ -340,6 +340,7 @@ export const ja: Texts = {
     follow: (name) => `${name}さんにフォローされました`,
     follow_request: (name) => `${name}さんからフォローリクエストが届きました`,
     mention: (name) => `${name}さんからメンションされました`,
+    reply: (name) => `${name}さんから返信がありました`,
     update: (name) => `${name}さんがあなたのリポストした投稿を編集しました`,
     status: (name) => `${name}さんが投稿しました`,
     poll: "アンケートが終了しました",

@@ -311,6 +311,7 @@ export const zh: Texts = {
     follow: (name) => `${name} 关注了你`,
     follow_request: (name) => `${name} 请求关注你`,
     mention: (name) => `${name} 提到了你`,
+    reply: (name) => `${name} 回复了你`,
     update: (name) => `${name} 编辑了你转发过的帖子`,
     status: (name) => `${name} 发布了新帖子`,
     poll: "投票已结束",

@@ -49,7 +49,7 @@ const groupOf = (row: GroupRow, size: number): NotificationGroup => ({
   ...subjectOf(row.object),
   newestId: row.newestId,
   count: Math.max(size - row.hidden, 1),
-  sample: row.sample,
+  sample: [...new Set(row.sample)].slice(0, samplesMax),
   pageMinId: row.pageMinId,
   pageMaxId: row.id,
   pageNewestAt: row.pageNewestAt.getTime()
@@ -91,14 +91,18 @@ const withSizes = (sizeOf: SizeOf, owner: Ranges.Owner) => (rows: ReadonlyArray<
  */
 const allowedMax = 100
 
+/** One person can have written all the newest replies. */
+const sampled = `[1:CASE WHEN group_heads.kind = ${Notification.numberOf("mention")} THEN ${allowedMax} ELSE ${samplesMax} END]`
+
 const checkedCount = `CASE WHEN count(*) = ${allowedMax} THEN max(position) ELSE least(whole.size, ${exactMax}) END`
 
 /**
  * Describes the group of each row in `group_heads (id, key, kind, object, from_account, created_at)`, which must be visible.
  * The samples and the count leave out people whom the owner blocked or muted, and those whom their policy filtered,
- * unless `includeFiltered`. The page begins at the id `from`. The statement must have `ownerOf`.
+ * unless `includeFiltered`. The page begins at the id `from`. `andShown` is from `withoutHiddenReplies`. The statement must
+ * have `ownerOf`.
  */
-const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statement.Fragment): Statement.Fragment => {
+const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statement.Fragment, andShown: Statement.Fragment): Statement.Fragment => {
   // A notification that stands alone needs no lookups.
   const inGroup = sql`NOT starts_with(group_heads.key, 'ungrouped-') AND group_key = group_heads.key`
   const withOthers = "whole.size > 1 AND group_key = group_heads.key"
@@ -113,14 +117,12 @@ const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statemen
       SELECT coalesce(max(first_id), group_heads.id) AS "newestId", (${
         sql.literal(checkedCount)
       } - count(*))::int AS hidden, coalesce(
-        (array_agg(from_account ORDER BY id DESC))${
-          sql.literal(`[1:${samplesMax}]`)
-        }, ARRAY[group_heads.from_account]) AS sample
+        (array_agg(from_account ORDER BY id DESC))${sql.literal(sampled)}, ARRAY[group_heads.from_account]) AS sample
       FROM (
         SELECT n.id, n.from_account, n.position, n.first_id FROM (
           SELECT *, row_number() OVER so_far AS position, first_value(id) OVER so_far AS first_id
           FROM ${Ranges.read(sql, owner, withOthers, { limit: exactMax })} n WINDOW so_far AS (ROWS UNBOUNDED PRECEDING)
-        ) n WHERE n.id = group_heads.id OR ${sql.literal(senderAllowedForOwner)} LIMIT ${inline(allowedMax)}
+        ) n WHERE n.id = group_heads.id OR ${sql.literal(senderAllowedForOwner)} ${andShown} LIMIT ${inline(allowedMax)}
       ) allowed
     ) newest
     ORDER BY group_heads.id DESC`
@@ -198,7 +200,8 @@ export const groups = (sql: SqlClient.SqlClient, sizeOf: SizeOf, search: PageSea
     ? bound
     : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM group_heads)`
   const owner = ownerIn(search)
-  return Effect.flatMap(find<GroupRow>(sql, search, described(sql, owner, lowest)), withSizes(sizeOf, owner))
+  const select = described(sql, owner, lowest, PageSearch.withoutHiddenReplies(sql, search))
+  return Effect.flatMap(find<GroupRow>(sql, search, select), withSizes(sizeOf, owner))
 }
 
 /** Selects the notifications in `group_heads`. */
@@ -220,10 +223,13 @@ export const singleId = (groupKey: string): bigint | undefined => {
   return alone === null ? undefined : BigInt(alone[1]!)
 }
 
+const withoutHiddenIn = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string): Statement.Fragment =>
+  PageSearch.withoutHiddenReplies(sql, { account, grouped: groupKey.startsWith(Notification.replyGroupPrefix) ? ["mention"] : [] })
+
 /** Selects the newest visible notifications with this group key. The statement must have `ownerOf`. */
 const newestWith = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string, limit: number) => {
   const id = singleId(groupKey)
-  const where = sql.literal(visibleToOwner)
+  const where = sql`${sql.literal(visibleToOwner)} ${withoutHiddenIn(sql, account, groupKey)}`
   if (id !== undefined) return sql`SELECT * FROM notifications n WHERE account = ${account} AND id = ${id} AND ${where}`
   const owner = { account, includeFiltered: true }
   return sql`
@@ -236,7 +242,7 @@ export const group = (sql: SqlClient.SqlClient, sizeOf: SizeOf, account: Account
   const rows = sql<GroupRow>`
     WITH ${ownerOf(sql, account)}, group_heads AS MATERIALIZED (
       SELECT *, ${groupKey}::text AS key FROM (${newestWith(sql, account, groupKey, 1)}) n
-    ) ${described(sql, owner, sql`0`)}`
+    ) ${described(sql, owner, sql`0`, withoutHiddenIn(sql, account, groupKey))}`
   return Effect.map(Effect.flatMap(rows, withSizes(sizeOf, owner)), ([one]) => one)
 }
 
@@ -245,5 +251,5 @@ export const groupAccounts = (sql: SqlClient.SqlClient, account: AccountId, grou
     sql<{ from: AccountId }>`
       WITH ${ownerOf(sql, account)}
       SELECT from_account AS "from" FROM (${newestWith(sql, account, groupKey, limit)}) n ORDER BY id DESC`,
-    (rows) => rows.map((row) => row.from)
+    (rows) => [...new Set(rows.map((row) => row.from))]
   )

@@ -33,6 +33,7 @@ export const emojiColumn = (about: string, from: string): string =>
     ReactionSql.emojiOf(from, `${about}.object`)
   } END AS emoji`
 
+const mention = Notification.numberOf("mention")
 const status = Notification.numberOf("status")
 const ofNewPosts = (["mention", "quote", "status"] as const).map(Notification.numberOf).join(", ")
 
@@ -63,7 +64,8 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
   ...subjectOf(row.object),
   ...row.emoji && { emoji: row.emoji },
   ...row.isImportant && { isImportant: true },
-  groupKey: row.groupKey ?? `ungrouped-${row.id}`,
+  // Mastodon's apps expect every mention to stand alone.
+  groupKey: (row.kind === mention ? null : row.groupKey) ?? `ungrouped-${row.id}`,
   createdAt: row.createdAt.getTime()
 })
 
@@ -139,12 +141,23 @@ export const visibleToOwner = `NOT n.dismissed AND ${allowedWith(knownOwner)}`
 /** `allowedCondition` for a notification whose post is that of a newer, allowed one. It needs `ownerOf`. */
 export const senderAllowedForOwner = allowedWith(knownOwner, "true")
 
+/** `n` is in a group of replies, so its post says nothing about the rest of its group. */
+export const isGroupedReply = `(n.kind = ${mention} AND n.group_key IS NOT NULL)`
+
 /** The part of `allowedCondition` that concerns the post of `n`. It needs `ownerOf`. */
 export const postAllowedForOwner = `(n.object < 0 OR ${hasObject(knownOwner)})`
 
 /** `n` is about no post, or about one that the viewer may see. */
 export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo | undefined): Statement.Fragment =>
   to === undefined ? sql`true` : sql`(n.object <= 0 OR (true ${onlyVisible(sql, to, "n.object")}))`
+
+/**
+ * `n` is no grouped reply, or its owner may see the reply. The caller of a page checks only the newest post of a group, so
+ * a hidden reply would hide the others. It needs `ownerOf`.
+ */
+export const isNoHiddenReply = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
+  sql`(NOT ${sql.literal(isGroupedReply)}
+    OR ${sql.literal(postAllowedForOwner)} AND ${hasVisiblePost(sql, { viewer, context: "named" })})`
 
 /** `n` has another kind than `status`, or tells of an important post that its owner has not acknowledged. */
 export const isNoOrdinaryPost = `(n.kind <> ${status} OR ${awaits("n.object", "n.account")})`

@@ -11,6 +11,7 @@ import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { pageBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import { parentAuthorOf } from "../replies/ReplySql.ts"
 import * as Dismissals from "./Dismissals.ts"
 import { readUpTo } from "./Markers.ts"
 import * as MergedKinds from "./MergedKinds.ts"
@@ -101,14 +102,14 @@ export const make = Effect.gen(function*() {
     )
 
   /**
-   * Returns the people whom the author's post mentions now, and whom it has reached as a notification or as a message.
-   * Leaves out those who no longer hear the author, or whose safety mode keeps the author out.
+   * Returns the people whom the author's post mentions now or answers, and whom it has reached as a notification or as a
+   * message. Leaves out those who no longer hear the author, or whose safety mode keeps the author out.
    */
   const mentionedReaders = (author: bigint, post: PostId): Sql<ReadonlyArray<AccountId>> =>
     Effect.map(
       sql<{ account: AccountId }>`
         SELECT m.account FROM post_by_id(${post}) p,
-          LATERAL (SELECT account FROM post_mentions WHERE post_id = p.id OFFSET 0) m
+          LATERAL (SELECT account FROM post_mentions WHERE post_id = p.id UNION SELECT ${sql.literal(parentAuthorOf("p", "p.reply_to"))}) m
         WHERE p.author = ${author} AND m.account <> p.author AND NOT keeps_out(m.account, p.author)
           AND (${sql.literal(wasNotified)} OR ${sql.literal(hasMessage)} AND hears(m.account, p.author))`,
       (rows) => rows.map(({ account }) => account)

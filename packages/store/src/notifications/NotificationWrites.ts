@@ -11,16 +11,27 @@ import { inline } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { isInPrivateGroup } from "../posts/AudienceSql.ts"
+import { allHereSql } from "../releases/FeatureLevelStore.ts"
+import { parentAuthorOf } from "../replies/ReplySql.ts"
 
 /** Kind numbers for the column `kind` of the candidates. */
 export const notificationKind = Record.map(Notification.descriptions, ({ number }): number => number)
 
-const groupSeconds = Notification.groupHours * 3_600
+const period = `floor(extract(epoch FROM now()) / ${Notification.groupHours * 3_600})`
 
 const groupKey = `CASE c.kind
-  WHEN ${notificationKind.favourite} THEN 'favourite-' || c.object || '-' || floor(extract(epoch FROM now()) / ${groupSeconds})
-  WHEN ${notificationKind.reblog} THEN 'reblog-' || c.object || '-' || floor(extract(epoch FROM now()) / ${groupSeconds})
-  WHEN ${notificationKind.follow} THEN 'follow-' || floor(extract(epoch FROM now()) / ${groupSeconds}) END`
+  WHEN ${notificationKind.favourite} THEN 'favourite-' || c.object || '-' || ${period}
+  WHEN ${notificationKind.reblog} THEN 'reblog-' || c.object || '-' || ${period}
+  WHEN ${notificationKind.follow} THEN 'follow-' || ${period} END`
+
+const replyGroupKey = `'${Notification.replyGroupPrefix}' || a.answered || '-' || ${period}`
+
+const groupKeyAbout = (sql: SqlClient.SqlClient, posts: string): Statement.Fragment => sql`CASE
+  WHEN c.kind = ${inline(notificationKind.mention)} THEN (
+    SELECT CASE WHEN c.account = ${sql.literal(parentAuthorOf("a", "a.answered"))} AND ${allHereSql(sql, "replyGroups")}
+      THEN ${sql.literal(replyGroupKey)} END
+    FROM ${sql.literal(posts)} a WHERE a.id = c.object LIMIT 1)
+  ELSE ${sql.literal(groupKey)} END`
 
 const usualVerdict = "notice_verdict(c.account, c.from_account, c.kind::smallint, c.private)"
 
@@ -46,8 +57,8 @@ const verdictAbout = (posts: string): string => `CASE
  * same are ignored, except for the end of a poll. An existing notification stays as it is. One that was withdrawn is
  * back in the list, but people are not notified of it again. Only a repeated edit notifies again. The
  * trigger `merge_notification` makes one of several kinds for the same post; filtered ones come last, and give way.
- * Mentions need `posts`, the name of a CTE with the `id`, `visibility`, `parts` and `thread` of their posts. Older posts
- * get their verdicts first, since each verdict can use up some of a newcomer's allowance.
+ * Mentions need `posts`, the name of a CTE with the `id`, `visibility`, `parts`, `answered` and `thread` of their posts.
+ * Older posts get their verdicts first, since each verdict can use up some of a newcomer's allowance.
  */
 export const createNotifications = (
   sql: SqlClient.SqlClient,
@@ -56,7 +67,8 @@ export const createNotifications = (
 ): Statement.Fragment => sql`
     notifications_saved AS (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
-      SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = ${
+      SELECT c.account, c.kind, c.object, c.from_account,
+        ${posts === undefined ? sql.literal(groupKey) : groupKeyAbout(sql, posts)}, v.verdict = ${
         inline(Notification.verdictOf("filter"))
       }
       FROM (

@@ -5,16 +5,18 @@
  * turn with a growing budget. For nearly everybody, the first scan is enough.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import { groupable, type NotificationKind, replyGroupPrefix } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { type Bound, type CursorQuery, idMax, pageBy } from "../db/Paging.ts"
 import { texts } from "../db/Statement.ts"
-import type { WithShownTo } from "../posts/ShownTo.ts"
+import type { ShownTo, WithShownTo } from "../posts/ShownTo.ts"
 import { readUpTo } from "./Markers.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import {
   hasVisiblePost,
+  isGroupedReply,
+  isNoHiddenReply,
   keyOf,
   kindNumbers,
   matchesFilter,
@@ -35,7 +37,7 @@ export interface Search {
   readonly account: AccountId
   readonly filter: NotificationFilter
   readonly query: Query
-  /** A group of these kinds is one entry, at its newest notification. */
+  /** A group of these kinds is one entry, at its newest notification. Of mentions, only replies have groups. */
   readonly grouped: ReadonlyArray<NotificationKind>
 }
 
@@ -46,9 +48,14 @@ const growth = 4
 /** A merge pays about as much for a group as a scan for so many notifications. */
 const rowsPerGroup = 4
 
+/** Returns `AND …` if the search groups replies. The statement must have `ownerOf`. */
+export const withoutHiddenReplies = (sql: SqlClient.SqlClient, { account, grouped }: Pick<Search, "account" | "grouped">): Statement.Fragment =>
+  grouped.includes("mention") ? sql`AND ${isNoHiddenReply(sql, account)}` : sql``
+
 /** Condition: the search wants the notification `n`. The statement must have `ownerOf`. */
-export const matches = (sql: SqlClient.SqlClient, { account, filter, query }: Search): Statement.Fragment =>
-  sql`${matchesFilter(sql, account, filter, visibleToOwner)} AND ${hasVisiblePost(sql, query.shownTo)}`
+export const matches = (sql: SqlClient.SqlClient, search: Search): Statement.Fragment =>
+  sql`${matchesFilter(sql, search.account, search.filter, visibleToOwner)}
+    AND ${hasVisiblePost(sql, search.query.shownTo)} ${withoutHiddenReplies(sql, search)}`
 
 /** Joins a notification that exists. Only the primary key has this order. */
 export const byId = (sql: SqlClient.SqlClient, account: AccountId, id: string): Statement.Fragment =>
@@ -64,11 +71,12 @@ export const withAllowedPost = (
   sql: SqlClient.SqlClient,
   owner: Ranges.Owner,
   keys: ReadonlyArray<string>,
-  bounds: { readonly above?: bigint; readonly below?: bigint }
+  bounds: { readonly above?: bigint; readonly below?: bigint },
+  shownTo?: ShownTo
 ): Statement.Fragment => sql`
   SELECT n.group_key, n.kind FROM unnest(${texts(keys)}) g (group_key),
     LATERAL ${Ranges.read(sql, owner, ofGroup, { ...bounds, oldestFirst: true, limit: 1 })} n
-  WHERE ${sql.literal(postAllowedForOwner)}`
+  WHERE (${sql.literal(`${isGroupedReply} OR ${postAllowedForOwner}`)} AND ${hasVisiblePost(sql, shownTo)})`
 
 /**
  * CTEs that give `group_heads (id, key, kind, object, from_account, created_at)`: the entries of the page. In `of_groups`,
@@ -92,8 +100,7 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
     sql``
   return sql`
     WITH RECURSIVE ${ownerOf(sql, account)}, wanted_groups AS MATERIALIZED (
-      ${withAllowedPost(sql, owner, keys, { above, below })}
-        AND n.kind = ANY(${kindNumbers(filter.kinds)}) AND ${hasVisiblePost(sql, shownTo)}
+      ${withAllowedPost(sql, owner, keys, { above, below }, shownTo)} AND n.kind = ANY(${kindNumbers(filter.kinds)})
     ), starts AS (
       SELECT n.id FROM wanted_groups g, LATERAL ${Ranges.read(sql, owner, ofGroup, { above, where, limit: 1 })} n
       WHERE ${isOneEntry}
@@ -123,10 +130,13 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
 
 /** The groups for a merge. Undefined if there are more than `groupsMax`, or while an upgrade builds the indexes. */
 const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter }: Search, groupsMax: number) => {
-  const limit = filter.kinds.some((kind) => groupable.includes(kind)) ? groupsMax + 1 : 0
+  const wantsOthers = filter.kinds.some((kind) => groupable.includes(kind))
+  const limit = wantsOthers || filter.kinds.includes("mention") ? groupsMax + 1 : 0
+  // The keys of replies sort last.
+  const above = wantsOthers ? "" : replyGroupPrefix
   return Effect.map(
     sql<{ keys: ReadonlyArray<string> }>`
-      SELECT ARRAY(${Ranges.groupKeys(sql, account, limit)}) AS keys WHERE (
+      SELECT ARRAY(${Ranges.groupKeys(sql, account, above, limit)}) AS keys WHERE (
         SELECT bool_and(EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid OFFSET 0))
         FROM unnest(${texts(Ranges.indexes.map(({ name }) => name))}) name)`,
     ([row]) => row !== undefined && row.keys.length <= groupsMax ? row.keys : undefined

@@ -69,10 +69,10 @@ export const count = (
     SELECT FROM notifications WHERE account = ${account} AND ${range} AND NOT dismissed AND filtered <= ${includeFiltered}
     ORDER BY filtered LIMIT ${limit}::int) n`
 
-/** Selects the keys of the person's groups, at most `limit`, with one lookup for each. */
-export const groupKeys = (sql: SqlClient.SqlClient, account: AccountId, limit: number): Statement.Fragment => sql`
+/** Selects the keys of the person's groups that sort after `above`, at most `limit`, with one lookup for each. */
+export const groupKeys = (sql: SqlClient.SqlClient, account: AccountId, above: string, limit: number): Statement.Fragment => sql`
   WITH RECURSIVE found (key) AS (
-    SELECT '' UNION ALL
+    SELECT ${above}::text UNION ALL
     SELECT next.group_key FROM found, LATERAL (
       SELECT group_key FROM notifications WHERE account = ${account} AND group_key > found.key AND ${
         sql.literal(mayShow)

@@ -9,6 +9,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { idMax } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"
+import { parentAuthorOf } from "../replies/ReplySql.ts"
 import * as Holds from "./Holds.ts"
 
 const rowsPerStep = 500
@@ -79,8 +80,8 @@ const notificationOfPost = uniqueLookup("notifications", {
 })
 
 /**
- * An edit puts new text into notifications and conversations. This moves the posts to the requests of those mentioned
- * or quoted people whose safety mode keeps the author out. `posts` selects ids. Call it in the edit's transaction: before
+ * An edit puts new text into notifications and conversations. This moves the posts to the requests of those mentioned,
+ * answered or quoted people whose safety mode keeps the author out. `posts` selects ids. Call it in the edit's transaction: before
  * the edit, or after it with the people whom it no longer mentions.
  */
 export const holdEdited = (
@@ -91,6 +92,7 @@ export const holdEdited = (
   const chosen = sql`
     SELECT k.account, k.id FROM (${posts}) AS edited (id), post_by_id(edited.id) p, LATERAL (
       SELECT account FROM post_mentions WHERE post_id = p.id UNION SELECT unnest(${int8s(unmentioned)})
+      UNION SELECT ${sql.literal(parentAuthorOf("p", "p.reply_to"))}
       UNION SELECT o.author FROM quotes q, post_by_id(q.quoted) o WHERE q.post_id = p.id
     ) reader, (VALUES (${numberOf("mention")}::int), (${numberOf("quote")}::int)) AS kinds (kind),
       LATERAL ${sql.literal(notificationOfPost)} k

@@ -74,7 +74,8 @@ BEGIN
     AND (of_kind <> :notification.admin.report OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
 END $$;
 
--- Keeps one notification for a post that mentions or quotes a subscriber, and one for an edit.
+-- Keeps one notification for a post that mentions or quotes a subscriber, and one for an edit. A merged notification leaves
+-- its group of replies, since a page looks for other kinds only outside groups.
 CREATE FUNCTION merge_notification() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   kinds smallint[] := ARRAY[:notification.mention, :notification.quote, :notification.status]::smallint[];
@@ -105,12 +106,13 @@ BEGIN
     WHERE r.account = NEW.account AND r.from_account = NEW.from_account AND NOT r.accepted AND NOT EXISTS (
       SELECT FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered);
     NEW.merged := known.kind || known.merged;
+    NEW.group_key := NULL;
     RETURN NEW;
   END IF;
   best := CASE WHEN array_position(kinds, NEW.kind) < array_position(kinds, known.kind) THEN NEW.kind ELSE known.kind END;
   DELETE FROM notifications
   WHERE account = NEW.account AND kind = best AND object = post AND from_account = NEW.from_account AND withdrawn;
-  UPDATE notifications SET kind = best, merged = array_remove(ARRAY[known.kind, NEW.kind] || known.merged, best)
+  UPDATE notifications SET kind = best, merged = array_remove(ARRAY[known.kind, NEW.kind] || known.merged, best), group_key = NULL
   WHERE account = NEW.account AND id = known.id;
   IF NOT NEW.filtered THEN PERFORM queue_push(NEW.account, ARRAY[known.id], known.kind || known.merged); END IF;
   RETURN NULL;
@@ -197,7 +199,7 @@ DECLARE
       AND (hears(follower, m.author) OR NOT EXISTS (SELECT FROM authors WHERE account = m.author)));
 BEGIN
   WITH renewed AS (
-    UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false,
+    UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false, group_key = NULL,
       merged = CASE WHEN n.kind = :notification.status OR :notification.status = ANY (n.merged)
         THEN n.merged ELSE n.merged || :notification.status::smallint END
     WHERE n.account = ANY (people) AND n.kind IN (:notification.mention, :notification.status, :notification.quote)

@@ -151,7 +151,7 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
           parts = CASE WHEN ${change.parts === undefined} THEN p.parts ELSE ${change.parts ?? null}::text::jsonb END,
           media = CASE WHEN ${change.media === undefined} THEN p.media ELSE (SELECT media FROM carried) END
         FROM replaced r WHERE p.id = ${id} AND p.id = r.id
-        RETURNING p.id, p.author, p.visibility, p.parts, p.conversation AS thread
+        RETURNING p.id, p.author, p.visibility, p.parts, p.reply_to AS answered, p.conversation AS thread
       ), kept AS (
         INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
         SELECT id, version, text, spoiler, sensitive, media, at, ${sql.literal(pollOptionsOf("replaced"))} FROM replaced

@@ -14,7 +14,8 @@ import type { StoredMedia } from "../media/MediaRows.ts"
 import { notifySubscribers } from "../notifications/Fanouts.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
-import { isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
+import { parentAuthorOf } from "../replies/ReplySql.ts"
+import { isInAudience, isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
 import type { StoredMentions } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { columnsOf } from "./PublishRows.ts"
@@ -41,7 +42,9 @@ export interface Rules {
 const conditions = {
   isOpen: isOpen("a"),
   // A private group's post has no rows in `named_people`.
-  isPrivateMention: isMessageOrInPrivateGroup("a")
+  isPrivateMention: isMessageOrInPrivateGroup("a"),
+  parentAuthor: parentAuthorOf("a", "a.answered"),
+  parentAuthorMayRead: isInAudience("parent.author", "a")
 }
 
 /** `input`: the drafts, with their position from 1 as `ord`. */
@@ -141,11 +144,15 @@ export const updateAuthors = (sql: SqlClient.SqlClient): Statement.Fragment => s
       WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
     ),`
 
-/** Selects the people whom the posts in `accepted` concern: authors of reposted posts, and mentioned people. */
+/** Selects the people whom the posts in `accepted` concern: authors of reposted and answered posts, and mentioned people. */
 export const notifyNamedPeople = (
   sql: SqlClient.SqlClient
 ): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
       FROM accepted a JOIN post_by_id(a.wrapped) p ON a.wrapped IS NOT NULL
+      UNION ALL
+      SELECT parent.author, ${notificationKind.mention}::int, a.author, a.id, false
+      FROM accepted a, LATERAL (SELECT ${sql.literal(conditions.parentAuthor)} OFFSET 0) parent (author)
+      WHERE parent.author <> a.author AND ${sql.literal(conditions.parentAuthorMayRead)}
       UNION ALL
       SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
       FROM named_people n JOIN accepted a ON a.id = n.post_id`

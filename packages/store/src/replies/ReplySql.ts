@@ -1,4 +1,4 @@
-/** The conditions on which publishing takes a reply, or a new thread in a group. All arguments are SQL. */
+/** The conditions on which publishing takes a reply or a group's new thread, and whom a reply notifies. All arguments are SQL. */
 import { isMessage, moderates } from "../posts/AudienceSql.ts"
 
 /**
@@ -14,3 +14,10 @@ export const mayStartThread = (
   group: string
 ): string => `(NOT EXISTS (SELECT FROM groups WHERE groups.account = ${group} AND posting = 'moderators')
     OR ${moderates(account, group)})`
+
+/**
+ * The account that the row `reply` notifies without naming it, or null: the author of the post with the id `parent`.
+ * `reply_to_author` can be somebody else. A message notifies only those whom it names.
+ */
+export const parentAuthorOf = (reply: string, parent: string): string =>
+  `CASE WHEN ${parent} IS NOT NULL AND NOT ${isMessage(reply)} THEN (SELECT author FROM post_by_id(${parent})) END`

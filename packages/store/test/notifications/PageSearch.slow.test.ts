@@ -77,6 +77,8 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
           for (const one of [muted, ...others]) if (random.chance(0.4)) yield* likes(one, [fan], random.chance(0.3))
           const quote = random.chance(0.5) ? { parts: JSON.stringify({ quote: String(others[0].id) }) } : {}
           if (random.chance(0.5)) yield* post(fan, { mentions: [star.username], ...quote })
+          const reply = yield* post(fan, { replyTo: random.pick([muted, ...others]).id, ...quote })
+          if (round === 0) yield* (yield* PostStore).remove(reply.id)
         }
         yield* likes(deleted, fans.slice(0, 500 * (round + 1)))
         if (round === 1) yield* sql`INSERT INTO conversation_mutes (account, thread) VALUES (${star.id}, ${muted.id})`
@@ -99,8 +101,8 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
           query = upwards ? { ...query, after: ids[0] } : { ...query, before: ids.at(-1) }
         }
       })
-      for (const filter of [all, { ...all, includeFiltered: true }, { ...all, kinds: ["quote"] }]) {
-        for (const grouped of [[], groupable]) {
+      for (const filter of [all, { ...all, includeFiltered: true }, { ...all, kinds: ["quote"] }, { ...all, kinds: ["mention"] }]) {
+        for (const grouped of [[], groupable, [...groupable, "mention"]]) {
           for (const upwards of [false, true]) yield* check(filter, grouped, upwards)
         }
       }

@@ -1,5 +1,5 @@
 /** Notifications, as queries. `notified` is the list, which must not move when a notification arrives. */
-import { kinds } from "@rookery/domain/notifications/Notification"
+import { groupable, kinds } from "@rookery/domain/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import { readParents } from "../timelines/Parents.ts"
@@ -20,8 +20,11 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
   follows: ["follow", "follow_request"]
 }
 
-/** Without it, the server leaves out the kinds that Mastodon lacks. */
-const everyKind = { supportedTypes: kinds }
+/**
+ * Without `supportedTypes`, the server leaves out the kinds that Mastodon lacks. Replies are grouped only among all
+ * notifications: under "Mentions", each one can be read.
+ */
+const everyKind = { supportedTypes: kinds, groupedTypes: [...groupable, "reply"] }
 
 /** Reads a page of groups, and keeps their posts, and those that they answer, where likes and edits find them. */
 export const readGroups = async (

@@ -16,7 +16,7 @@ type Details = Partial<Entity<"NotificationGroup">>
 export interface Group<K = NotificationKind> extends Details {
   readonly id: string
   readonly kind: K
-  /** How many people did this. `people` has the newest of them. */
+  /** How many people did this, or how many replies there are. `people` has the newest of the people. */
   readonly count: number
   readonly people: ReadonlyArray<Account>
   /** The post that it is about. */

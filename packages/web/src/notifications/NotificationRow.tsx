@@ -80,6 +80,26 @@ const usePost = (group: Group): Post | undefined =>
     staleTime: Infinity
   }).data
 
+const Faces = ({ people }: Pick<Group, "people">): ReactNode =>
+  people.slice(0, facesMax).map((person) => (
+    <a key={person.id} href={pathOfAccount(person)} aria-label={nameOf(person)} title={nameOf(person)}>
+      <Avatar account={person} size={36} />
+    </a>
+  ))
+
+/** Stands above the newest of several replies, and leads to the others. */
+const Replies = ({ group, parent }: { readonly group: Group; readonly parent: string }): ReactNode => (
+  <div className="notification notification-replies">
+    <Icon name="chat" />
+    <div className="notification-body">
+      <div className="faces">
+        <Faces people={group.people} />
+      </div>
+      <a href={pathOfPost({ account: useMe()!, id: parent })}>{notifiedOf(useWords()).replies(group.count)}</a>
+    </div>
+  </div>
+)
+
 /** Likes, reposts and follows: small, since the people are the news. */
 const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const words = useWords()
@@ -92,11 +112,7 @@ const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   return (
     <div className="notification-body">
       <div className="faces">
-        {group.people.slice(0, facesMax).map((person) => (
-          <a key={person.id} href={pathOfAccount(person)} aria-label={nameOf(person)} title={nameOf(person)}>
-            <Avatar account={person} size={36} />
-          </a>
-        ))}
+        <Faces people={group.people} />
         <span className="post-time">
           <Time at={group.at} isBrief />
         </span>
@@ -135,6 +151,7 @@ const WithPost = ({ group, post }: { readonly group: Group<Kind>; readonly post:
           </span>
         </p>
       )}
+      {group.inReplyToId !== undefined && group.count > 1 && <Replies group={group} parent={group.inReplyToId} />}
       {isAnswer && (
         <blockquote className="notification-parent">
           <Excerpt post={parent} />

@@ -2,6 +2,7 @@
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { RecordedKind } from "@rookery/domain/moderation/Sanctions"
 import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import * as Audience from "@rookery/domain/posts/Audience"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
 import type { Words } from "@rookery/domain/words/Words"
 import * as PlainText from "../posts/PlainText.ts"
@@ -12,6 +13,8 @@ export interface About {
   readonly account: PlainText.Person
   readonly emoji?: string
   readonly important?: boolean
+  /** From `repliesTo`. The entity does not have it. */
+  readonly isReply?: boolean
   readonly status?:
     | { readonly id: string; readonly account: PlainText.Person; readonly group?: { readonly acct: string } }
     | null
@@ -23,6 +26,12 @@ export interface About {
   readonly group?: PlainText.Person
   readonly app_message?: { readonly app_name: string; readonly text: string; readonly url: string | null }
 }
+
+/** Whether the post replies to the reader. A message is a message, also if it answers another. */
+export const repliesTo = (
+  reader: bigint,
+  status: { readonly in_reply_to_account_id: string | null; readonly visibility: string }
+): boolean => status.in_reply_to_account_id === String(reader) && !Audience.meansMessage(status.visibility)
 
 /** Marks that change the direction of text. In a group's name, they would turn our words around. */
 const isDirectionMark = (character: string): boolean =>
@@ -38,6 +47,7 @@ export const titleOf = (words: Words, about: Omit<About, "account">) => (name: s
   if (type === "appeal.rejection") return words.sanctions.appeals.rejected
   if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))
   if (important === true) return words.push.important(name)
+  if (type === "mention" && about.isReply === true) return words.push.reply(name)
   const title = words.push[type]
   const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
   return typeof title === "string" ? title : title(name, groupName)

@@ -1,7 +1,7 @@
 /** Grouped notifications, as newer clients show them. */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import { groupable, type NotificationKind, parentOfReplyGroup } from "@rookery/domain/notifications/Notification"
 import type { NotificationGroup, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -49,8 +49,20 @@ const decodePage = Input.decoder(Schema.Struct({
   expand_accounts: Schema.optionalKey(Schema.NullOr(Schema.Literals(["full", "partial_avatars", ""])))
 }))
 
-const groupedOf = (types: string | ReadonlyArray<string> | null | undefined): ReadonlyArray<NotificationKind> =>
-  types === undefined || types === null ? groupable : kindsOf(types).filter((kind) => groupable.includes(kind))
+/** The database knows no keywords. If a filter hid the newest reply of a group, the other replies would vanish with it. */
+const groupedOf = (
+  deps: Needs,
+  me: Account,
+  types: string | ReadonlyArray<string> | null | undefined
+): Effect.Effect<ReadonlyArray<NotificationKind>, StoreError> => {
+  if (types === undefined || types === null) return Effect.succeed(groupable)
+  const kinds = kindsOf(types).filter((kind) => groupable.includes(kind))
+  if (!Input.asList<string>(types).includes("reply")) return Effect.succeed(kinds)
+  return Effect.map(
+    deps.blocksAndMutes.of(me, () => []),
+    ({ filters }) => filters?.hiding.has("notifications") === true ? kinds : [...kinds, "mention"]
+  )
+}
 
 const entity = (group: NotificationGroup, withPage: boolean) => ({
   group_key: group.groupKey,
@@ -65,7 +77,8 @@ const entity = (group: NotificationGroup, withPage: boolean) => ({
     }
     : {}),
   sample_account_ids: group.sample.map(String),
-  status_id: group.object === null ? null : String(group.object)
+  status_id: group.object === null ? null : String(group.object),
+  in_reply_to_id: parentOfReplyGroup(group.groupKey)
 })
 
 const partial = (
@@ -168,11 +181,12 @@ const list = (deps: Needs) =>
   personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const input = withDefaults(request, yield* decodePage(request.fields))
+      const grouped = yield* groupedOf(deps, me, input.grouped_types)
       const page = yield* readPage(
         deps,
         me,
         pageOf(input),
-        (query) => deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types))
+        (query) => deps.notifications.groups(me.id, filterOf(input), query, grouped)
       )
       const body = yield* results(deps, page, {
         withPage: true,
@@ -211,8 +225,8 @@ const unread = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const input = withDefaults(request, yield* decodePage(request.fields))
-      const query = { filter: filterOf(input), grouped: groupedOf(input.grouped_types), limit: countLimit(input) }
-      const count = yield* deps.unreadCounts.of(me, query)
+      const grouped = yield* groupedOf(deps, me, input.grouped_types)
+      const count = yield* deps.unreadCounts.of(me, { filter: filterOf(input), grouped, limit: countLimit(input) })
       return Answer.json({ count })
     }))
 
@@ -220,7 +234,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
     summary: "My notifications, in groups",
     input: decodePage,
-    fields: { supported_types: supportedTypes, grouped_types: "The types to group. Default: all that can be grouped" },
+    fields: { supported_types: supportedTypes, grouped_types: "The types to group, and `reply` for the replies to one of my posts. Default: all that can be grouped, without `reply`" },
     answer: Output.linked(NotificationSchemas.GroupedNotifications)
   }),
   documented(unread(deps), {

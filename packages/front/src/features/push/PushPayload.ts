@@ -13,6 +13,8 @@ interface Status {
   readonly account: Person
   readonly content: string
   readonly spoiler_text: string
+  readonly in_reply_to_account_id: string | null
+  readonly visibility: string
   readonly filtered?: ReadonlyArray<{ readonly filter: { readonly title: string; readonly filter_action: string } }>
 }
 
@@ -46,6 +48,7 @@ const bodyOf = ({ account, app_message: message, report, status, type }: Shown):
 }
 
 export const payloadOf = (shown: Shown, { accountId, language, token }: Addressee): string => {
+  const isReply = shown.status !== null && Headline.repliesTo(accountId, shown.status)
   return JSON.stringify({
     access_token: token,
     preferred_locale: language,
@@ -53,7 +56,7 @@ export const payloadOf = (shown: Shown, { accountId, language, token }: Addresse
     notification_id: Number(shown.id),
     notification_type: shown.type,
     icon: shown.account.avatar_static,
-    title: Headline.textOf(wordsIn(language), shown),
+    title: Headline.textOf(wordsIn(language), { ...shown, isReply }),
     body: PlainText.shortened(PlainText.oneLine(bodyOf(shown)), bodyMax),
     account_id: String(accountId),
     path: Headline.pathOf(shown),

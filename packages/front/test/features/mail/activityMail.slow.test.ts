@@ -215,6 +215,9 @@ scenario(
     const mixed = only(yield* during("2 hours"))
     assert.deepStrictEqual([mixed.subject, mixed.references], ["bob quoted your post, and 1 more", undefined])
     assert.include(mixed.text, "> well said\n[Quotes a post]\n")
+
+    yield* client.post(bob!, "without the name", { in_reply_to_id: own.id })
+    assert.strictEqual(only(yield* during("2 hours")).subject, "bob replied to you")
   })
 )
 

@@ -62,7 +62,7 @@ it.live("reply, mention, quote and bell notify once in any combination", () =>
           ...quotes && { quoted_status_id: own.id },
           ...replies && { in_reply_to_id: own.id }
         })
-        const type = post.mentions.length > 0 ? "mention" : quotes ? "quote" : rings && !replies ? "status" : ""
+        const type = mentions || replies ? "mention" : quotes ? "quote" : rings ? "status" : ""
         if (type !== "") expected.push(type)
         const events = yield* Streams.events(stream, "notification", expected.length)
         assert.deepStrictEqual(events.map(({ payload }) => JSON.parse(payload).type), expected, `case ${bits}`)

@@ -25,6 +25,20 @@ const callerOf = (client, token) => (request, body = {}) => {
   return client.ok(method, `/api/${path}`, { token, ...body })
 }
 
+/** Apps that group notifications know no group of mentions. */
+const getsSingleReplies = Effect.fnUntraced(function*(client, ann, app) {
+  const [own, replier] = [yield* client.post(ann, "mine"), yield* client.signUp("replier")]
+  yield* app(`POST v1/accounts/${replier.id}/follow`)
+  yield* app("PATCH v2/notifications/policy", { json: { for_not_followers: "accept" } })
+  for (const text of ["one", "two"]) yield* client.post(replier, text, { in_reply_to_id: own.id })
+  const from = `account_id=${replier.id}`
+  const found = [...yield* app(`GET v1/notifications?${from}`)]
+  for (const query of ["", "grouped_types[]=favourite&grouped_types[]=reblog&grouped_types[]=follow"]) {
+    found.push(...(yield* app(`GET v2/notifications?${from}&${query}`)).notification_groups)
+  }
+  assert.deepStrictEqual(found.map(({ group_key, type }) => `${type} ${group_key.split("-")[0]}`), Array(6).fill("mention ungrouped"))
+})
+
 /** `app` calls as ann in the phone app, and `script` as ann in another program. `encoding` is that of the login. */
 const session = (redirect_uri, encoding, story) => () =>
   withFront(
@@ -58,6 +72,7 @@ const session = (redirect_uri, encoding, story) => () =>
         assert.deepStrictEqual([header, header_static].map((url) => url.split("/").at(-1)), [name, name])
       }
       yield* Effect.scoped(Effect.gen(() => story({ ann, app, bob, client, script, token })))
+      yield* getsSingleReplies(client, ann, app)
       yield* send("/oauth/revoke", { client_id, client_secret, token })
       assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
     }),

@@ -19,6 +19,7 @@ export const notified = {
     poll: () => "Eine Umfrage ist beendet"
   },
   reacted: (who: string, emoji: string) => `${who} hat mit ${emoji} auf deinen Beitrag reagiert`,
+  replies: counted("de", { one: "# Antwort auf deinen Beitrag", other: "# Antworten auf deinen Beitrag" }),
   fromApp: (name: string) => `Mitteilung von ${name}`,
   notPublished: "Dein geplanter Beitrag wurde nicht veröffentlicht",
   failure: {

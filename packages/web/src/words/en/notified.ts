@@ -24,6 +24,7 @@ export const notified = {
   whoAndOthers: (name: string, count: number) => `${name} and ${others(count)}`,
   what,
   reacted: (who: string, emoji: string) => `${who} reacted to your post with ${emoji}`,
+  replies: counted("en", { one: "# reply to your post", other: "# replies to your post" }),
   fromApp: (name: string) => `Message from ${name}`,
   notPublished: "Your scheduled post was not published",
   failure: {

@@ -19,6 +19,7 @@ export const notified = {
     poll: () => "Terminó una encuesta"
   },
   reacted: (who: string, emoji: string) => `${who} reaccionó con ${emoji} a tu publicación`,
+  replies: counted("es", { one: "# respuesta a tu publicación", other: "# respuestas a tu publicación" }),
   fromApp: (name: string) => `Aviso de ${name}`,
   notPublished: "Tu publicación programada no se publicó",
   failure: {

@@ -20,6 +20,7 @@ export const notified: AreaTexts["notified"] = {
     poll: () => "アンケートが終了しました"
   },
   reacted: (who: string, emoji: string) => `${who}があなたの投稿に${emoji}でリアクションしました`,
+  replies: counted("ja", { other: "あなたの投稿に#件の返信" }),
   fromApp: (name: string) => `${name}からのお知らせ`,
   notPublished: "予約した投稿は公開されませんでした",
   failure: {

@@ -19,6 +19,7 @@ export const notified: AreaTexts["notified"] = {
     poll: () => "投票已结束"
   },
   reacted: (who: string, emoji: string) => `${who} 用 ${emoji} 回应了你的帖子`,
+  replies: counted("zh", { other: "你的帖子有 # 条回复" }),
   fromApp: (name: string) => `来自 ${name} 的通知`,
   notPublished: "你的定时帖子未能发布",
   failure: {

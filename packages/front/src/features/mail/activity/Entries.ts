@@ -17,6 +17,7 @@ export interface Status {
   readonly account: PlainText.Person & { readonly id: string }
   readonly visibility: string
   readonly in_reply_to_id: string | null
+  readonly in_reply_to_account_id: string | null
   readonly content: string
   readonly spoiler_text: string
   readonly media_attachments: ReadonlyArray<unknown>

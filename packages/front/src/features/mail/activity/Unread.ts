@@ -1,4 +1,4 @@
-/** The mail that collects unread mentions, messages, follow requests, important posts, and news of groups and reports. */
+/** The mail that collects unread replies, mentions, messages, follow requests, important posts, and news of groups and reports. */
 import type { Topic } from "@rookery/domain/mail/MailChoices"
 import * as Audience from "@rookery/domain/posts/Audience"
 import { wordsIn } from "@rookery/domain/words/Words"
@@ -37,11 +37,12 @@ type Shown = Notifications.VisibleNotification & { readonly post: Entries.Status
 const causeOf = (
   to: Recipient,
   { row }: Shown,
-  { mentions, quote }: Entries.Status
-): "mention" | "quote" | undefined => {
+  status: Entries.Status
+): "mention" | "quote" | "reply" | undefined => {
   if (row.kind === "quote") return "quote"
-  if (mentions.some(({ id }) => id === String(to.id))) return "mention"
-  return quote?.quoted_status?.account.id === String(to.id) ? "quote" : undefined
+  if (Headline.repliesTo(to.id, status)) return "reply"
+  if (status.mentions.some(({ id }) => id === String(to.id))) return "mention"
+  return status.quote?.quoted_status?.account.id === String(to.id) ? "quote" : undefined
 }
 
 /** The app still lists what came before its conversation was muted. A mail about it would be unwelcome. */
