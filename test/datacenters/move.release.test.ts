@@ -117,6 +117,7 @@ const beforeMove = Effect.gen(function*() {
     east,
     `INSERT INTO notification_requests (account, from_account, accepted) VALUES (${former.id}, ${friend.id}, true)`
   )
+  yield* query(east, `INSERT INTO left_chats (account, people) VALUES (${former.id}, '{1,2}')`)
   for (const [table, values] of Object.entries(rows)) {
     yield* query(east, `INSERT INTO ${table} SELECT ${former.id} ${values}`)
   }

@@ -236,7 +236,11 @@ describe("a post of another datacenter", () => {
         yield* replies(1)
         yield* at(bob).api(`/statuses/${named.id}`, { method: "PUT", body: { status: "one" } })
         const plain = yield* at(bob).post("two", replying)
-        yield* until("the east has the edit", at(ann).api(`/statuses/${named.id}`), ({ edited_at }) => edited_at !== null)
+        yield* until(
+          "the east has the edit",
+          at(ann).api(`/statuses/${named.id}`),
+          ({ edited_at }) => edited_at !== null
+        )
         yield* replies(2)
         for (const { id } of [named, plain]) yield* at(bob).remove(id)
         yield* at(ann).remove(quotable.id)

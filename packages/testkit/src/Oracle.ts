@@ -263,7 +263,8 @@ export const isSearchedFor = (oracle: Oracle, reader: bigint, post: OraclePost):
 export const isNotified = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   reader !== post.author && maySee(oracle, reader, post) && !isHidden(oracle, reader, post.author) &&
   !isInGroupAmong(oracle.mutes, reader, post) &&
-  [...mentionedIn(oracle, post), ...[post.replyTo, post.quoteOf].map((id) => oracle.posts.get(id ?? 0n)?.author)].includes(reader)
+  [...mentionedIn(oracle, post), ...[post.replyTo, post.quoteOf].map((id) => oracle.posts.get(id ?? 0n)?.author)]
+    .includes(reader)
 
 export const mayRepost = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   maySee(oracle, reader, post) &&

@@ -36,9 +36,10 @@ test.each([
   expect(withoutAddress(html)).toBe(expected)
 })
 
-test("a chat with people who are gone stays apart from the notes to oneself", () => {
-  const notes = { accounts: named("ann"), lastStatus: { id: "1" } } as unknown as Conversation
-  expect(chatsOf([{ ...notes, othersGone: true }, notes]).map(({ key }) => key)).toEqual(["", "ann"])
+test("a chat with people who are gone stays apart from the chat of those who remain", () => {
+  const pair = { accounts: named("ann"), lastStatus: { id: "1" } } as unknown as Conversation
+  const ended = ["a", "b", "a"].map((chatId) => ({ ...pair, chatId, goneCount: 1 }))
+  expect(chatsOf([...ended, pair]).map(({ key }) => key)).toEqual(["a", "b", "ann"])
 })
 
 test("threads with the same people are one chat, which is unread if one of them is", () => {

@@ -37,7 +37,8 @@ const due = (scenario: Scenario, person: Person): Array<string> => {
       continue
     }
     if (!plain.some(({ id }) => id === post.author)) continue
-    const isOpenReply = oracle.posts.get(post.replyTo ?? 0n)?.author === person.id && ["public", "unlisted"].includes(post.visibility)
+    const isOpenReply = oracle.posts.get(post.replyTo ?? 0n)?.author === person.id &&
+      ["public", "unlisted"].includes(post.visibility)
     if (isOpenReply || (post.text.endsWith(`@${person.name}`) && post.visibility !== "direct")) {
       found.push(keyOf("mention", post.author, post.id))
     }

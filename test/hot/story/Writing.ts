@@ -61,7 +61,10 @@ export const conversation = async ({ friend, middle, names: { posts: { messages 
   const message = { status: "@friend Yes", visibility: "direct", in_reply_to_id: messages.at(middle) }
   await star(`DELETE v1/statuses/${(await star("POST v1/statuses", message)).id}`)
   await friend(`DELETE v1/statuses/${messages.at(middle)}`)
+  await star.reads(`x/conversations/statuses?conversation_id=${id}`)
   await star(`DELETE v1/conversations/${id}`)
+  await star("POST v1/statuses", { status: "@friend @moderator Bye", visibility: "direct" })
+  await star(`POST x/conversations/${(await star("GET v1/conversations"))[0].id}/leave`)
 }
 
 export const notificationRequests = async ({ otherFan, star }: Cast) => {

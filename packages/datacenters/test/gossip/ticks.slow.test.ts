@@ -328,16 +328,19 @@ describe("a full scan", () => {
       assert.strictEqual((yield* scan.during(5 * minute)).fullScans, 0)
     }))
 
-  it.effect.each([-9 * minute, 9 * minute])("finds the lost counters of a new account, with a skew of %d ms", (skew) =>
-    Effect.gen(function*() {
-      const { during, links, west } = yield* setUp({ skew })
-      const account = GossipFixture.idOf(0, (yield* Clock.currentTimeMillis) + skew)
-      yield* during(2 * minute)
-      lose(west, "accountCounts", account)
-      links.wipe("east")
-      yield* during(minute)
-      assert.deepStrictEqual(west.fetched, ["accountCounts"])
-    }))
+  it.effect.each([-9 * minute, 9 * minute])(
+    "finds the lost counters of a new account, with a skew of %d ms",
+    (skew) =>
+      Effect.gen(function*() {
+        const { during, links, west } = yield* setUp({ skew })
+        const account = GossipFixture.idOf(0, (yield* Clock.currentTimeMillis) + skew)
+        yield* during(2 * minute)
+        lose(west, "accountCounts", account)
+        links.wipe("east")
+        yield* during(minute)
+        assert.deepStrictEqual(west.fetched, ["accountCounts"])
+      })
+  )
 
   it.effect("goes slowly through all buckets, if the records are too many for one digest", () =>
     Effect.gen(function*() {

@@ -1,11 +1,12 @@
 /**
  * Conversations: threads of direct posts. Each participant has their own row. The statement that publishes a direct
- * post also adds it to its conversations (PublishMentionsAndTags.ts).
+ * post also adds it to its conversations (PublishMentionsAndTags.ts). A chat is all conversations with the same people.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { hasRow } from "../db/Lookups.ts"
 import { idMax, newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
@@ -15,28 +16,46 @@ import type { CursorQuery } from "../relations/FollowStore.ts"
 export interface Conversation {
   readonly id: bigint
   readonly account: AccountId
-  /** The other participants, without the owner of this row. */
+  /** The other participants, without the owner of this row, by id. Suspended and deleted accounts stay. */
   readonly people: ReadonlyArray<AccountId>
   readonly lastPost: PostId
+  /** The last post, or an earlier one if suspended people wrote the newest. */
+  readonly shownPost: PostId
   readonly unread: boolean
+  /** Whether the owner has left the chat. */
+  readonly hasLeft: boolean
 }
 
-export interface WithPeople {
-  /** Selects the conversations with exactly these other participants. Suspended and deleted accounts do not count. */
-  readonly people?: ReadonlyArray<AccountId>
+export interface WithChat {
+  /** Selects the conversations with exactly these other participants, or with those of this conversation. */
+  readonly chat?: { readonly people: ReadonlyArray<AccountId> } | { readonly conversation: bigint }
 }
 
-const columns = `v.id, v.account, v.people, v.last_post AS "lastPost", v.unread`
+/** A conversation in which suspended people wrote so many of the newest posts is hidden with these posts. */
+const searchedPosts = 200
+
+const isDisabled = (account: string): string => hasRow("authors", `account = ${account} AND disabled`)
+
+const shownPost = `coalesce(CASE WHEN ${hasRow("unnest(v.people) other (id)", isDisabled("other.id"))} THEN (
+  SELECT post_id FROM (
+    SELECT post_id FROM conversation_posts WHERE conversation = ANY(ARRAY[v.id])
+    ORDER BY conversation DESC, post_id DESC LIMIT ${searchedPosts}
+  ) newest WHERE ${hasRow("post_by_id(newest.post_id) p", `NOT ${isDisabled("p.author")}`)} LIMIT 1) END, v.last_post)`
+
+const columns = `v.id, v.account, v.people, v.last_post AS "lastPost", ${shownPost} AS "shownPost", v.unread,
+  has_left_chat(v.account, v.people) AS "hasLeft"`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const from = sql.literal(`SELECT ${columns} FROM conversations v`)
-  const hasOnly = (people: ReadonlyArray<AccountId>) => sql`AND v.people @> ${int8s(people)} AND NOT EXISTS (
-      SELECT FROM accounts k WHERE k.id = ANY(v.people) AND k.id <> ALL(${int8s(people)}) AND k.disabled_at IS NULL)`
+  const peopleOf = (account: AccountId, chat: NonNullable<WithChat["chat"]>) =>
+    "people" in chat
+      ? sql`ARRAY(SELECT DISTINCT unnest(${int8s(chat.people)}) ORDER BY 1)`
+      : sql`(SELECT people FROM conversations WHERE id = ${chat.conversation} AND account = ${account})`
   /**
    * Returns direct posts of the conversations of an account, newest first. A short page is the end. Reads the newest
    * posts of each conversation first, and skips conversations without any above the lower bound.
    */
-  const posts = (account: AccountId, query: PageQuery & WithShownTo & WithPeople): Sql<ReadonlyArray<PostId>> => {
+  const posts = (account: AccountId, query: PageQuery & WithShownTo & WithChat): Sql<ReadonlyArray<PostId>> => {
     const upwards = query.minId > 0n
     const above = query.minId > query.sinceId ? query.minId : query.sinceId
     const order = sql.literal(`ORDER BY post_id ${upwards ? "ASC" : "DESC"}`)
@@ -51,7 +70,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             ${order} LIMIT ${query.limit}
           ) e
           WHERE v.account = ${account} AND v.last_post > ${above}
-            ${query.people === undefined ? sql.literal("") : hasOnly(query.people)}
+            ${query.chat === undefined ? sql`` : sql`AND v.people = ${peopleOf(account, query.chat)}`}
         ) found ${order} LIMIT ${query.limit}`,
       (rows) => (upwards ? rows.toReversed() : rows).map((row) => row.id)
     )
@@ -89,6 +108,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           UPDATE conversations v SET unread = ${unread}
           WHERE v.id = ${id} AND v.account = ${account} AND v.last_post IS NOT NULL RETURNING ${sql.literal(columns)}`,
         ([row]) => row
+      ),
+    /**
+     * Leaves the chat of a conversation, until the account writes there again. Returns false for a chat of fewer than three
+     * people, and undefined if the account has no such conversation.
+     */
+    leave: (account: AccountId, id: bigint): Sql<boolean | undefined> =>
+      Effect.map(
+        sql<{ mayLeave: boolean }>`
+          WITH chat AS (
+            SELECT account, people, cardinality(people) > 1 AS "mayLeave" FROM conversations WHERE id = ${id} AND account = ${account}
+          ), saved AS (
+            INSERT INTO left_chats (account, people) SELECT account, people FROM chat WHERE "mayLeave" ON CONFLICT DO NOTHING
+          )
+          SELECT "mayLeave" FROM chat`,
+        ([row]) => row?.mayLeave
       ),
     /** Removes the conversation from the account's list until it gets a new post. Returns false if there is none. */
     remove: (account: AccountId, id: bigint) =>

@@ -1,4 +1,4 @@
-/** The tables of direct messages and muted threads. */
+/** The tables of direct messages, left chats and muted threads. */
 import type { Tables } from "../catalog/Table.ts"
 import { hasRow } from "../db/Lookups.ts"
 import { namesOrIsBy } from "../posts/AudienceSql.ts"
@@ -23,6 +23,22 @@ export const conversationTables: Tables = {
       where: hasRow("conversations v", `v.id = r.conversation AND ${namesOrIsBy("r.post_id", "v.account")}`)
     },
     technical: "conversation post_id"
+  },
+  left_chats: {
+    purpose: "The chats that a person has left, each by the sorted ids of its other people.",
+    bound: "content",
+    order: "id",
+    erasure: { deletedBy: "account", inSteps: [["account"]] },
+    personal: [{ columns: "people created_at", move: "copied", download: "left_chats.json" }],
+    file: {
+      name: "left_chats.json",
+      about: "chats you left, by their other people",
+      select: `
+        SELECT l.id AS cursor, l.created_at,
+          ARRAY(SELECT username FROM accounts WHERE id = ANY(l.people) AND disabled_at IS NULL ORDER BY id) AS people
+        FROM left_chats l WHERE l.account = $1`
+    },
+    technical: "id account"
   },
   conversation_mutes: {
     purpose: "The threads that a person has muted.",

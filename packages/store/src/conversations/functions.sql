@@ -14,3 +14,10 @@ BEGIN
 END $$;
 CREATE TRIGGER track_unread_messages BEFORE UPDATE OF unread, last_post ON conversations FOR EACH ROW
   WHEN (new.unread) EXECUTE FUNCTION track_unread_messages();
+
+-- Whether a person has left the chat of these people, whose ids are sorted and may include the person's own.
+CREATE FUNCTION has_left_chat(person bigint, members bigint[]) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+BEGIN
+  IF cardinality(members) < 2 THEN RETURN false; END IF;
+  RETURN EXISTS (SELECT FROM left_chats WHERE account = person AND people = array_remove(members, person));
+END $$;

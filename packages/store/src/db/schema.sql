@@ -1276,6 +1276,16 @@ CREATE TABLE lease_levels (
 );
 ALTER TABLE lease_levels ADD CONSTRAINT lease_levels_pkey PRIMARY KEY (machine);
 
+-- The chats that a person has left, each by the sorted ids of its other people.
+CREATE TABLE left_chats (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  people bigint[] NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE left_chats ADD CONSTRAINT left_chats_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE left_chats ADD CONSTRAINT left_chats_pkey PRIMARY KEY (account, people);
+
 -- Replies with 4 likes or more, by parent. Triggers update a row when the count passes a power of two.
 CREATE TABLE liked_replies (
   post_id bigint NOT NULL,

@@ -50,19 +50,13 @@ export const isReleasable = "(n.filtered AND NOT (n.dismissed AND n.discarded))"
  */
 const mentionsSearched = 200
 
-/** The conversation `w` has the same people as `chat`. Suspended and deleted accounts do not count. */
-const hasSamePeople = `(w.people = chat.people OR NOT EXISTS (
-  SELECT FROM unnest(w.people || chat.people) AS other (id)
-  WHERE (other.id = ANY(w.people)) <> (other.id = ANY(chat.people))
-    AND ${hasRow("accounts k", "k.id = other.id AND k.disabled_at IS NULL")}))`
-
 const isAnsweredInAnyThread = `EXISTS (
   SELECT FROM (
     SELECT post_id FROM post_mentions WHERE account = ANY(ARRAY[n.from_account])
     ORDER BY account DESC, post_id DESC LIMIT ${mentionsSearched}
   ) earlier, LATERAL (SELECT conversation FROM conversation_posts WHERE post_id = earlier.post_id OFFSET 0) t,
     LATERAL (SELECT account, people FROM conversations WHERE id = t.conversation OFFSET 0) w
-  WHERE CASE WHEN w.account = n.account THEN ${hasSamePeople}
+  WHERE CASE WHEN w.account = n.account THEN w.people = chat.people
     AND ${hasRow("post_by_id(earlier.post_id) p", "p.author = n.account AND p.deleted_at IS NULL")} END OFFSET 0)`
 
 /**

@@ -92,7 +92,9 @@ const withSizes = (sizeOf: SizeOf, owner: Ranges.Owner) => (rows: ReadonlyArray<
 const allowedMax = 100
 
 /** One person can have written all the newest replies. */
-const sampled = `[1:CASE WHEN group_heads.kind = ${Notification.numberOf("mention")} THEN ${allowedMax} ELSE ${samplesMax} END]`
+const sampled = `[1:CASE WHEN group_heads.kind = ${
+  Notification.numberOf("mention")
+} THEN ${allowedMax} ELSE ${samplesMax} END]`
 
 const checkedCount = `CASE WHEN count(*) = ${allowedMax} THEN max(position) ELSE least(whole.size, ${exactMax}) END`
 
@@ -102,7 +104,12 @@ const checkedCount = `CASE WHEN count(*) = ${allowedMax} THEN max(position) ELSE
  * unless `includeFiltered`. The page begins at the id `from`. `andShown` is from `withoutHiddenReplies`. The statement must
  * have `ownerOf`.
  */
-const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statement.Fragment, andShown: Statement.Fragment): Statement.Fragment => {
+const described = (
+  sql: SqlClient.SqlClient,
+  owner: Ranges.Owner,
+  from: Statement.Fragment,
+  andShown: Statement.Fragment
+): Statement.Fragment => {
   // A notification that stands alone needs no lookups.
   const inGroup = sql`NOT starts_with(group_heads.key, 'ungrouped-') AND group_key = group_heads.key`
   const withOthers = "whole.size > 1 AND group_key = group_heads.key"
@@ -224,7 +231,10 @@ export const singleId = (groupKey: string): bigint | undefined => {
 }
 
 const withoutHiddenIn = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string): Statement.Fragment =>
-  PageSearch.withoutHiddenReplies(sql, { account, grouped: groupKey.startsWith(Notification.replyGroupPrefix) ? ["mention"] : [] })
+  PageSearch.withoutHiddenReplies(sql, {
+    account,
+    grouped: groupKey.startsWith(Notification.replyGroupPrefix) ? ["mention"] : []
+  })
 
 /** Selects the newest visible notifications with this group key. The statement must have `ownerOf`. */
 const newestWith = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string, limit: number) => {

@@ -155,8 +155,10 @@ export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo | undefined
  * `n` is no grouped reply, or its owner may see the reply. The caller of a page checks only the newest post of a group, so
  * a hidden reply would hide the others. It needs `ownerOf`.
  */
-export const isNoHiddenReply = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
-  sql`(NOT ${sql.literal(isGroupedReply)}
+export const isNoHiddenReply = (
+  sql: SqlClient.SqlClient,
+  viewer: AccountId
+): Statement.Fragment => sql`(NOT ${sql.literal(isGroupedReply)}
     OR ${sql.literal(postAllowedForOwner)} AND ${hasVisiblePost(sql, { viewer, context: "named" })})`
 
 /** `n` has another kind than `status`, or tells of an important post that its owner has not acknowledged. */

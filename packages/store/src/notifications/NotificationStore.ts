@@ -109,7 +109,9 @@ export const make = Effect.gen(function*() {
     Effect.map(
       sql<{ account: AccountId }>`
         SELECT m.account FROM post_by_id(${post}) p,
-          LATERAL (SELECT account FROM post_mentions WHERE post_id = p.id UNION SELECT ${sql.literal(parentAuthorOf("p", "p.reply_to"))}) m
+          LATERAL (SELECT account FROM post_mentions WHERE post_id = p.id UNION SELECT ${
+            sql.literal(parentAuthorOf("p", "p.reply_to"))
+          }) m
         WHERE p.author = ${author} AND m.account <> p.author AND NOT keeps_out(m.account, p.author)
           AND (${sql.literal(wasNotified)} OR ${sql.literal(hasMessage)} AND hears(m.account, p.author))`,
       (rows) => rows.map(({ account }) => account)

@@ -11,6 +11,7 @@ import { inline } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { isInPrivateGroup } from "../posts/AudienceSql.ts"
+import { peopleOfMessage } from "../posts/PublishMentionsAndTags.ts"
 import { allHereSql } from "../releases/FeatureLevelStore.ts"
 import { parentAuthorOf } from "../replies/ReplySql.ts"
 
@@ -42,10 +43,14 @@ const limitedVerdict = `CASE
 
 const policyVerdict = `greatest(${usualVerdict}, ${limitedVerdict})`
 
-/** Members of a private group are no strangers to its newcomers. */
+/**
+ * Members of a private group are no strangers to its newcomers. Somebody who has left a chat gets no notification at all,
+ * since a filtered one would mean that the message is held.
+ */
 const verdictAbout = (posts: string): string => `CASE
   WHEN c.kind = ${notificationKind.mention} THEN (
     SELECT CASE WHEN ${isInPrivateGroup("a")} THEN ${policyVerdict}
+      WHEN c.private AND has_left_chat(c.account, ${peopleOfMessage}) THEN ${Notification.verdictOf("drop")}
       ELSE mention_verdict(c.account, c.from_account, a.id, a.thread, c.private) END
     FROM ${posts} a WHERE a.id = c.object LIMIT 1)
   ELSE ${policyVerdict} END`
@@ -57,7 +62,7 @@ const verdictAbout = (posts: string): string => `CASE
  * same are ignored, except for the end of a poll. An existing notification stays as it is. One that was withdrawn is
  * back in the list, but people are not notified of it again. Only a repeated edit notifies again. The
  * trigger `merge_notification` makes one of several kinds for the same post; filtered ones come last, and give way.
- * Mentions need `posts`, the name of a CTE with the `id`, `visibility`, `parts`, `answered` and `thread` of their posts.
+ * Mentions need `named_people`, and `posts`: the name of a CTE with the `id`, `visibility`, `parts`, `answered` and `thread` of their posts.
  * Older posts get their verdicts first, since each verdict can use up some of a newcomer's allowance.
  */
 export const createNotifications = (
@@ -69,8 +74,8 @@ export const createNotifications = (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account,
         ${posts === undefined ? sql.literal(groupKey) : groupKeyAbout(sql, posts)}, v.verdict = ${
-        inline(Notification.verdictOf("filter"))
-      }
+          inline(Notification.verdictOf("filter"))
+        }
       FROM (
         SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private) ORDER BY object, account
       ) c

@@ -49,12 +49,16 @@ const growth = 4
 const rowsPerGroup = 4
 
 /** Returns `AND …` if the search groups replies. The statement must have `ownerOf`. */
-export const withoutHiddenReplies = (sql: SqlClient.SqlClient, { account, grouped }: Pick<Search, "account" | "grouped">): Statement.Fragment =>
-  grouped.includes("mention") ? sql`AND ${isNoHiddenReply(sql, account)}` : sql``
+export const withoutHiddenReplies = (
+  sql: SqlClient.SqlClient,
+  { account, grouped }: Pick<Search, "account" | "grouped">
+): Statement.Fragment => grouped.includes("mention") ? sql`AND ${isNoHiddenReply(sql, account)}` : sql``
 
 /** Condition: the search wants the notification `n`. The statement must have `ownerOf`. */
-export const matches = (sql: SqlClient.SqlClient, search: Search): Statement.Fragment =>
-  sql`${matchesFilter(sql, search.account, search.filter, visibleToOwner)}
+export const matches = (
+  sql: SqlClient.SqlClient,
+  search: Search
+): Statement.Fragment => sql`${matchesFilter(sql, search.account, search.filter, visibleToOwner)}
     AND ${hasVisiblePost(sql, search.query.shownTo)} ${withoutHiddenReplies(sql, search)}`
 
 /** Joins a notification that exists. Only the primary key has this order. */

@@ -70,7 +70,12 @@ export const count = (
     ORDER BY filtered LIMIT ${limit}::int) n`
 
 /** Selects the keys of the person's groups that sort after `above`, at most `limit`, with one lookup for each. */
-export const groupKeys = (sql: SqlClient.SqlClient, account: AccountId, above: string, limit: number): Statement.Fragment => sql`
+export const groupKeys = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  above: string,
+  limit: number
+): Statement.Fragment => sql`
   WITH RECURSIVE found (key) AS (
     SELECT ${above}::text UNION ALL
     SELECT next.group_key FROM found, LATERAL (

@@ -73,8 +73,13 @@ const mentionOfRecipient = uniqueLookup("notifications", {
   from_account: "t.author"
 })
 
+/** SQL for the sorted ids of the people in the message `a`, including its author. It needs `named_people`. */
+export const peopleOfMessage =
+  "ARRAY(SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1)"
+
 /** If the recipient follows the author, the policy applies only to the notification. */
 export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
+  WHEN has_left_chat(who.account, t.people) THEN false
   WHEN ${hasRow(`${followOfAuthor} f`, "f.active")}
     THEN hears(who.account, t.author) AND NOT ${hasRow(`${mentionOfRecipient} k`, "k.discarded")}
   ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = ${verdictOf("accept")} END`
@@ -82,7 +87,7 @@ export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(
 /**
  * CTEs that add direct posts to the conversations of the participants `who.account` for whom `receives` holds. The
  * thread and its participants identify a conversation. Each participant is checked separately: one may have the post
- * already, while another may become able to see it later.
+ * already, while another may become able to see it later. An author who had left the chat joins it again.
  *
  * Put these CTEs before those of `createNotifications`. Postgres runs writing CTEs whose results nothing reads from the
  * last to the first, so the notifications run first. Only they use a newcomer's allowance in the order of the posts.
@@ -92,9 +97,7 @@ export const insertConversations = (
   receives: Statement.Fragment = sql.literal(getsMessage)
 ): Statement.Fragment => sql`
     messages AS MATERIALIZED (
-      SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ARRAY(
-        SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1
-      ) AS people
+      SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ${sql.literal(peopleOfMessage)} AS people
       FROM accepted a WHERE ${sql.literal(isMessage("a"))} AND a.wrapped IS NULL
     ), recipients AS MATERIALIZED (
       SELECT who.account, t.thread, array_remove(t.people, who.account) AS people, t.post_id, t.author
@@ -103,6 +106,8 @@ export const insertConversations = (
         AND NOT EXISTS (
           SELECT FROM conversation_posts c
           WHERE c.post_id = t.post_id AND (SELECT account FROM conversations WHERE id = c.conversation) = who.account OFFSET 0)
+    ), rejoined AS (
+      DELETE FROM left_chats l USING recipients r WHERE r.account = r.author AND l.account = r.account AND l.people = r.people
     ), conversations_saved AS (
       INSERT INTO conversations AS v (account, thread, people, last_post, unread)
       SELECT account, thread, people, max(post_id), (array_agg(author <> account ORDER BY post_id DESC))[1]

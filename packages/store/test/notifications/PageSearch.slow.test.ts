@@ -101,7 +101,12 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
           query = upwards ? { ...query, after: ids[0] } : { ...query, before: ids.at(-1) }
         }
       })
-      for (const filter of [all, { ...all, includeFiltered: true }, { ...all, kinds: ["quote"] }, { ...all, kinds: ["mention"] }]) {
+      for (const filter of [
+        all,
+        { ...all, includeFiltered: true },
+        { ...all, kinds: ["quote"] },
+        { ...all, kinds: ["mention"] }
+      ]) {
         for (const grouped of [[], groupable, [...groupable, "mention"]]) {
           for (const upwards of [false, true]) yield* check(filter, grouped, upwards)
         }

@@ -69,18 +69,21 @@ layer(Database.layer, { excludeTestServices: true })("a batch of likes", (it) =>
   it.effect.each([
     { change: { liked: false }, left: [] },
     { change: { emoji: "🎉" }, left: [{ emoji: "🎉" }] }
-  ])("applies $change to a like whose emoji another writer withholds meanwhile", ({ change, left }) =>
-    Effect.gen(function*() {
-      const [posts, sql] = [yield* PostStore, yield* SqlClient.SqlClient]
-      const [ann, bob] = yield* people(2)
-      const hers = yield* post(ann)
-      yield* posts.commitLikes([{ ...likeOf(hers, bob), emoji: "👍" }])
-      const { posts: after } = yield* commitBehind(sql`UPDATE likes SET emoji = NULL WHERE post_id = ${hers.id}`, [
-        { ...likeOf(hers, bob), ...change }
-      ])
-      assert.deepStrictEqual(yield* sql`SELECT emoji FROM likes WHERE post_id = ${hers.id}`, left)
-      assert.strictEqual(after.get(hers.id)!.likes, left.length)
-    }))
+  ])(
+    "applies $change to a like whose emoji another writer withholds meanwhile",
+    ({ change, left }) =>
+      Effect.gen(function*() {
+        const [posts, sql] = [yield* PostStore, yield* SqlClient.SqlClient]
+        const [ann, bob] = yield* people(2)
+        const hers = yield* post(ann)
+        yield* posts.commitLikes([{ ...likeOf(hers, bob), emoji: "👍" }])
+        const { posts: after } = yield* commitBehind(sql`UPDATE likes SET emoji = NULL WHERE post_id = ${hers.id}`, [
+          { ...likeOf(hers, bob), ...change }
+        ])
+        assert.deepStrictEqual(yield* sql`SELECT emoji FROM likes WHERE post_id = ${hers.id}`, left)
+        assert.strictEqual(after.get(hers.id)!.likes, left.length)
+      })
+  )
 
   it.effect("shares rows of the log of engagements, whose readers get each like", () =>
     Effect.gen(function*() {

@@ -1,4 +1,7 @@
-/** The messages with one person or a group, and a line to write the next one. The path names the people. */
+/**
+ * The messages with one person or a group, and a line to write the next one. The path names the people. If some
+ * of them are gone, the query names a conversation, and the chat can only be read.
+ */
 import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
 import { useInfiniteQuery, useQueries } from "@tanstack/react-query"
@@ -6,6 +9,7 @@ import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } fr
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
+import { isId } from "../api/Ids.ts"
 import { loadNextPage } from "../api/NextPage.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { accountQuery, relationshipQuery } from "../api/Queries.ts"
@@ -19,18 +23,21 @@ import { anchorScroll } from "../navigation/ScrollAnchor.ts"
 import { isOnline } from "../offline/Network.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
+import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
+import { Menu, MenuButton } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { keyOf, titleOf } from "./Chats.ts"
+import { type Chat as Listed, keyOf, pathOfChat } from "./Chats.ts"
 import { historyQuery } from "./History.ts"
 import { markRead, useChats } from "./ListedChats.ts"
 import { Message } from "./Message.tsx"
 import { MessageForm } from "./MessageForm.tsx"
-import { conversationsOf } from "./Texts.ts"
+import { conversationsOf, titleOf } from "./Texts.ts"
+import { useLeaveItems } from "./useLeaveItems.ts"
 import { useReadLines } from "./useReadLines.ts"
 
 type People = ReadonlyArray<Account>
@@ -42,10 +49,9 @@ type People = ReadonlyArray<Account>
 const backlogMax = 100
 
 /** Marks the chat as read once its messages are shown, and again after each new one. */
-const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean): void => {
+const useMarkRead = (chat: Listed | undefined, ids: ReadonlySet<string>, isShown: boolean): void => {
   const words = useWords()
   const api = useApi()
-  const chat = useChats().known.find(({ key }) => key === keyOf(people))
   const threads = chat?.conversations.filter((one) => one.unread) ?? []
   // A message from another cell can arrive after a newer one, so the last id does not tell all that is new.
   const unread = chat?.isUnread === true ? [chat.last.id, ...threads.map(({ id }) => id), ...ids].join() : undefined
@@ -116,21 +122,38 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
 
 const anchorLog = (log: HTMLDivElement): () => void => anchorScroll(log, log.parentElement!)
 
-const Chat = ({ people }: { readonly people: People }): ReactNode => {
+/** Stands in place of the form, since a message to the remaining people belongs to another chat. */
+const Ended = ({ others }: { readonly others: People }): ReactNode => {
+  const texts = conversationsOf(useWords())
+  return (
+    <div className="chat-closed">
+      <p>{texts.ended}</p>
+      {others.length > 0 && <a className="button" href={pathOfChat(others)}>{texts.continue}</a>}
+    </div>
+  )
+}
+
+const Chat = ({ endedId, people }: { readonly endedId: string | undefined; readonly people: People }): ReactNode => {
   const locale = useLocale()
   const { words } = locale
   const texts = conversationsOf(words)
   const me = useMe()!
   const others = people.filter(({ id }) => id !== me.id)
-  const query = useInfiniteQuery(historyQuery(useApi(), people))
+  const query = useInfiniteQuery(historyQuery(useApi(), people, endedId))
+  const chat = useChats().known.find(({ conversations, key }) =>
+    endedId === undefined ? key === keyOf(people) : conversations.some(({ id }) => id === endedId)
+  )
+  const items = useLeaveItems(chat)
   const messages = query.data === undefined ? [] : itemsOf(query.data).toReversed()
   const obstacle = useObstacle(others)
   const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(watchKeyboard, [])
   const ids = new Set(messages.map(({ id }) => id))
   // A message that is missing stays unread.
-  useMarkRead(people, ids, query.isSuccess && !query.isFetching && !query.data.pages[0]?.isPartial)
-  const names = titleOf(others, locale)
+  useMarkRead(chat, ids, query.isSuccess && !query.isFetching && !query.data.pages[0]?.isPartial)
+  // The suspension has ended.
+  if (endedId !== undefined && chat?.goneCount === 0) return <Moved to={pathOfChat(chat.people)} />
+  const names = titleOf(others, locale, endedId === undefined ? 0 : chat?.goneCount ?? 1)
   const earlier = (
     <button
       type="button"
@@ -144,7 +167,12 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
   return (
     <section className="chat">
       <PageHeader title={names} hasBack>
-        {others.length === 1 && (
+        {items.length > 0 && (
+          <MenuButton label={texts.options} renderMenu={(frame) => <Menu {...frame} items={items} />}>
+            <Icon name="more" />
+          </MenuButton>
+        )}
+        {others.length === 1 && endedId === undefined && (
           <a className="button-icon" href={pathOfAccount(others[0]!)} aria-label={words.profile}>
             <Avatar account={others[0]!} size={32} />
           </a>
@@ -163,7 +191,7 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
                   key={post.id}
                   post={post}
                   before={messages[i - 1]}
-                  isInGroup={others.length > 1}
+                  isInGroup={others.length > 1 || endedId !== undefined}
                   isParentShown={ids.has(post.inReplyToId ?? "")}
                 />
               ))}
@@ -171,15 +199,21 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
           )}
         </Loaded>
       </div>
-      {obstacle !== undefined && <p className="chat-closed">{obstacle}</p>}
-      {obstacle === undefined && others.length > 0 && (
-        <MessageForm people={others} last={messages.at(-1)?.id} onSent={() => list.current?.scrollTo(0, 0)} />
-      )}
+      {endedId !== undefined
+        ? <Ended others={others} />
+        : obstacle !== undefined
+        ? <p className="chat-closed">{obstacle}</p>
+        : others.length > 0 && (
+          <>
+            {chat?.hasLeft === true && <p className="chat-closed">{texts.rejoin}</p>}
+            <MessageForm people={others} last={messages.at(-1)?.id} onSent={() => list.current?.scrollTo(0, 0)} />
+          </>
+        )}
     </section>
   )
 }
 
-export default function ChatPage({ params }: PageProps): ReactNode {
+export default function ChatPage({ params, query }: PageProps): ReactNode {
   const api = useApi()
   const me = useMe()!
   const names = [...new Set(params["name"]!.toLowerCase().split(","))].slice(0, mentionsMax)
@@ -194,5 +228,11 @@ export default function ChatPage({ params }: PageProps): ReactNode {
   // A message that begins with the name of a group would go to all its members.
   const group = accounts.find((account) => account.group)
   if (group !== undefined) return <Moved to={pathOfGroup(group)} />
-  return <Chat people={accounts.length === 1 ? accounts : accounts.filter(({ id }) => id !== me.id)} />
+  const conversation = query.get("conversation") ?? ""
+  return (
+    <Chat
+      endedId={isId(conversation) ? conversation : undefined}
+      people={accounts.length === 1 ? accounts : accounts.filter(({ id }) => id !== me.id)}
+    />
+  )
 }

@@ -3,9 +3,6 @@
  * each of their threads.
  */
 import type { Account, Conversation, Post } from "../api/Api.ts"
-import { nameOf } from "../posts/Addresses.ts"
-import { isolated } from "../words/Grammar.ts"
-import type { Locale } from "../words/Words.ts"
 
 export interface Chat {
   /** The same for the same people, in any order. */
@@ -16,6 +13,9 @@ export interface Chat {
   /** The newest first. */
   readonly conversations: ReadonlyArray<Conversation>
   readonly isUnread: boolean
+  /** How many suspended or deleted people `people` lacks. A message to the others would belong to another chat. */
+  readonly goneCount: number
+  readonly hasLeft: boolean
 }
 
 type Named = Pick<Account, "acct">
@@ -25,11 +25,9 @@ export const keyOf = (people: ReadonlyArray<Named>): string =>
 
 export const pathOfChat = (people: ReadonlyArray<Named>): string => `/conversations/@${keyOf(people)}`
 
-/** Names a chat by the people other than the viewer. */
-export const titleOf = (others: ReadonlyArray<Account>, { code, words }: Locale): string =>
-  others.length === 0
-    ? words.chatWithNobody
-    : new Intl.ListFormat(code).format(others.map(nameOf).map(isolated))
+/** People who are gone have no names, so a conversation stands for them. */
+export const pathOfListed = ({ conversations, goneCount, people }: Chat): string =>
+  pathOfChat(people) + (goneCount > 0 ? `?conversation=${conversations[0]!.id}` : "")
 
 /** Every name takes room in each message, since the API finds recipients in the text. */
 export const peopleMax = 10
@@ -38,11 +36,10 @@ export const peopleMax = 10
 export const chatsOf = (conversations: ReadonlyArray<Conversation>): ReadonlyArray<Chat> => {
   const chats = new Map<string, Chat>()
   for (const conversation of conversations) {
-    const { accounts: people, lastStatus: last, unread } = conversation
+    const { accounts: people, chatId, goneCount = 0, lastStatus: last, left: hasLeft = false, unread } = conversation
     if (!last) continue
-    // The viewer stands in for people who are gone. That is not the chat with oneself.
-    const key = conversation.othersGone ? "" : keyOf(people)
-    const known = chats.get(key) ?? { key, people, last, conversations: [], isUnread: false }
+    const key = goneCount > 0 ? chatId : keyOf(people)
+    const known = chats.get(key) ?? { key, people, last, conversations: [], isUnread: false, goneCount, hasLeft }
     const isUnread = known.isUnread || unread
     chats.set(key, { ...known, conversations: [...known.conversations, conversation], isUnread })
   }

@@ -22,11 +22,12 @@ import { Time } from "../parts/Time.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
+import { type Chat, pathOfListed, withoutAddress } from "./Chats.ts"
 import { Faces } from "./Faces.tsx"
 import { markRead, removeChat, useChats } from "./ListedChats.ts"
 import { conversationsQuery } from "./Queries.ts"
-import { conversationsOf } from "./Texts.ts"
+import { conversationsOf, titleOf } from "./Texts.ts"
+import { useLeaveItems } from "./useLeaveItems.ts"
 
 const excerptMax = 160
 
@@ -40,6 +41,7 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const remove = (): void => void removeChat(api, chat).then(() => say(texts.removed), fail)
   return [
     { id: "read", icon: "check", label: chat.isUnread ? texts.markRead : texts.markUnread, run: toggle },
+    ...useLeaveItems(chat),
     {
       id: "remove",
       icon: "trash",
@@ -58,7 +60,7 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
   const items = useItems(chat)
   const { isUnread, last } = chat
   const others = chat.people.filter(({ id }) => id !== me.id)
-  const names = titleOf(others, locale)
+  const names = titleOf(others, locale, chat.goneCount)
   const text = last.spoilerText || excerpt(withoutAddress(last.content), excerptMax) ||
     (last.mediaAttachments.length > 0 ? kindOf(last.mediaAttachments[0]!, words) : excerpt(last.content, excerptMax))
   return (
@@ -69,7 +71,7 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
         </span>
       )}
       <Faces people={others.length === 0 ? [last.account] : others} />
-      <a className="conversation-link" href={pathOfChat(others.length === 0 ? [me] : others)}>
+      <a className="conversation-link" href={pathOfListed(chat)}>
         <span className="conversation-title">
           <span className="name">{names}</span>
           <span className="post-time">
@@ -77,8 +79,12 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
           </span>
         </span>
         <span className="conversation-text">
-          {last.account.id === me.id && <span>{texts.you}</span>}
-          <span dir={directionOf(text)}>{text}</span>
+          {chat.hasLeft ? <span>{texts.left}</span> : (
+            <>
+              {last.account.id === me.id && <span>{texts.you}</span>}
+              <span dir={directionOf(text)}>{text}</span>
+            </>
+          )}
         </span>
       </a>
       <MenuButton label={texts.options} renderMenu={(frame) => <Menu {...frame} items={items} />}>

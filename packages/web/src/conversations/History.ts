@@ -14,14 +14,17 @@ const withOlder = (page: Page<Post>, shown: Page<Post> | undefined): Page<Post> 
   return end < 0 ? page : { ...page, items: [...page.items, ...shown.items.slice(end + 1)], next: shown.next }
 }
 
-/** The messages with these people, newest first. The key begins with `posts`, so that `Cache.ts` finds them. */
-export const historyQuery = (api: Api, people: ReadonlyArray<Account>) =>
+/**
+ * The messages with these people, or with all people of a conversation, newest first. The key begins with `posts`, so that
+ * `Cache.ts` finds them.
+ */
+export const historyQuery = (api: Api, people: ReadonlyArray<Account>, conversationId?: string) =>
   infiniteQueryOptions({
-    queryKey: ["posts", "messages", keyOf(people)],
+    queryKey: ["posts", "messages", conversationId ?? keyOf(people)],
     queryFn: async ({ client, pageParam, queryKey }) => {
-      const accountIds = people.map(({ id }) => id)
+      const chat = conversationId === undefined ? { accountIds: people.map(({ id }) => id) } : { conversationId }
       const read = api.x.conversations.statuses.list.$raw
-      const page = await readPage<Post>((params) => read({ accountIds, ...params }), pageParam, pageSize)
+      const page = await readPage<Post>((params) => read({ ...chat, ...params }), pageParam, pageSize)
       // A short page is the end, although it has a link.
       if (page.items.length < pageSize) return { ...page, next: undefined }
       if (pageParam !== undefined) return page

@@ -25,13 +25,15 @@ export interface Outgoing {
   readonly replyTo: string | undefined
 }
 
+export const messageTo = (people: ReadonlyArray<Account>, draft: Draft, text: string): Draft => ({
+  ...draft,
+  text: addressed(people, text),
+  visibility: "direct",
+  recipients: people.map(({ id }) => id)
+})
+
 const deliver = async (api: Api, draftKey: string, { draft, people, replyTo, text }: Outgoing): Promise<Post> => {
-  const message: Draft = {
-    ...draft,
-    text: addressed(people, text),
-    visibility: "direct",
-    recipients: people.map(({ id }) => id)
-  }
+  const message = messageTo(people, draft, text)
   const send = (target: Target) =>
     sendOnce(api, message, target, Drafts.load(localStorage, draftKey)?.attempt, (attempt) => {
       Drafts.save(localStorage, draftKey, {

@@ -145,7 +145,7 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
   if (me === undefined) return items
   const context = { api, queries, words, me, post }
   const isOwn = post.account.id === me
-  const takesPart = isOwn || post.mentions.some(({ id }) => id === me)
+  const takesPart = isOwn || post.inReplyToAccountId === me || post.mentions.some(({ id }) => id === me)
   const mute = takesPart ? [muteItem(context)] : []
   return isOwn ? [...editItems(context), ...items, ...mute, ...deleteItems(context)] : [...items, ...mute]
 }

@@ -128,6 +128,12 @@ export const conversations = async ({ ann, bob, cat, members }: Cast) => {
   const [conversation] = await bob("GET v1/conversations")
   await bob(`POST v1/conversations/${conversation.id}/read`)
   await bob(`POST v1/conversations/${conversation.id}/unread`)
+  await bob(`POST x/conversations/${conversation.id}/leave`)
+  await post(ann, "@bob @cat Without bob", { visibility: "direct", in_reply_to_id: id })
+  await members("GET v1/conversations")
+  await bob(`GET x/conversations/statuses?conversation_id=${conversation.id}`)
+  await bob("GET v1/notifications?types[]=mention")
+  await post(bob, "@ann @cat Back again", { visibility: "direct", in_reply_to_id: id })
   await bob(`DELETE v1/conversations/${conversation.id}`)
   await bob("GET v1/conversations")
 }

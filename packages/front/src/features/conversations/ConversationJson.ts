@@ -1,12 +1,16 @@
 /** Renders conversations for one of their participants. */
 import type { Conversation } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
+import { createHash } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import * as JsonText from "../../http/json/JsonText.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 
 type Needs = Pick<Deps, "accounts" | "reader" | "settings">
+
+const chatIdOf = ({ people }: Conversation): string =>
+  createHash("sha256").update(people.join()).digest("hex").slice(0, 32)
 
 /**
  * Returns one person's `Conversation` entities, in order. It leaves out conversations with a last post that the person
@@ -23,19 +27,28 @@ export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<
     }
     const items = yield* deps.reader.visible(
       me,
-      conversations.map((conversation) => conversation.lastPost),
+      conversations.map((conversation) => conversation.shownPost),
       "offered",
       null
     )
     const statuses = JsonText.parse(yield* deps.reader.present(me, items))
     const lastOf = new Map(statuses.map((status) => [status.id, status]))
     return conversations.flatMap((conversation) => {
-      const last = lastOf.get(String(conversation.lastPost))
+      const last = lastOf.get(String(conversation.shownPost))
       if (last === undefined) return []
       const others = conversation.people.flatMap(shown)
       // Apps need at least one account, also after all others are suspended or deleted.
       const accounts = others.length > 0 ? others : shown(me.id)
-      const mark = others.length === 0 && conversation.people.length > 0 && { others_gone: true }
-      return [{ id: String(conversation.id), unread: conversation.unread, accounts, last_status: last, ...mark }]
+      const gone = conversation.people.length - others.length
+      return [{
+        id: String(conversation.id),
+        chat_id: chatIdOf(conversation),
+        unread: conversation.unread,
+        accounts,
+        last_status: last,
+        ...gone > 0 && { gone_count: gone },
+        ...gone > 0 && others.length === 0 && { others_gone: true },
+        ...conversation.hasLeft && { left: true }
+      }]
     })
   })

@@ -1,11 +1,11 @@
 /** Direct posts, grouped into conversations. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
-import type { ConversationStore, WithPeople } from "@rookery/store/conversations/ConversationStore"
+import type { ConversationStore, WithChat } from "@rookery/store/conversations/ConversationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { notFound } from "../../http/Errors.ts"
+import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
@@ -38,13 +38,19 @@ const list = (deps: Needs) =>
         {
           read: (bounds) => deps.conversations.list(me.id, { ...bounds, onlyUnread }),
           cursorOf: (row) => row.lastPost,
-          show: (rows) => ConversationJson.entities(deps, me, rows)
+          show: (rows) => {
+            const cursors = new Map(rows.map(({ id, lastPost }) => [String(id), lastPost]))
+            return Effect.map(
+              ConversationJson.entities(deps, me, rows),
+              (entities) => entities.map((entity) => ({ entity, cursor: cursors.get(entity.id)! }))
+            )
+          }
         },
         me,
         query
       )
-      const cursors = LinkHeader.cursorsOf(found.map((one) => ({ cursor: BigInt(one.last_status.id) })))
-      return { ...Answer.json(found), link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors) }
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(found))
+      return { ...Answer.json(found.map(({ entity }) => entity)), link }
     }))
 
 /** Parses the id of a conversation; 404 if it is not a number. */
@@ -68,7 +74,15 @@ const remove = (deps: Needs) =>
       return isGone ? Answer.json({}) : yield* Effect.fail(notFound())
     }))
 
-const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithPeople) =>
+const leave = (deps: Needs) =>
+  personal("POST", "/api/x/conversations/:id/leave", "write:conversations", (request, me) =>
+    Effect.gen(function*() {
+      const hasLeft = yield* deps.conversations.leave(me.id, yield* idOf(request))
+      if (hasLeft === undefined) return yield* Effect.fail(notFound())
+      return hasLeft ? Answer.json({}) : yield* Effect.fail(invalid("Only a chat of three or more people can be left"))
+    }))
+
+const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithChat) =>
   Effect.gen(function*() {
     const bounds = Input.pageBounds(yield* decodePage(request.fields))
     const page = yield* deps.reader.readPage({
@@ -84,7 +98,10 @@ const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithPeo
 const timeline = (deps: Needs) =>
   personal("GET", "/api/v1/timelines/direct", "read:statuses", (request, me) => directPosts(deps, request, me, {}))
 
-const decodePeople = Input.decoder(Schema.Struct({ account_ids: Input.listOf(Input.Id, mentionsMax) }))
+const decodeChat = Input.decoder(Schema.Struct({
+  account_ids: Schema.optionalKey(Input.listOf(Input.Id, mentionsMax)),
+  conversation_id: Schema.optionalKey(Input.Id)
+}))
 
 /**
  * A conversation is one thread, and the context of a post is cut after 100 ancestors. People expect all that they wrote
@@ -96,9 +113,15 @@ const history = (deps: Needs) =>
     "/api/x/conversations/statuses",
     "read:statuses",
     (request, me) =>
-      Effect.flatMap(decodePeople(request.fields), ({ account_ids: ids }) => {
+      Effect.gen(function*() {
+        const { account_ids: ids, conversation_id: conversation } = yield* decodeChat(request.fields)
+        if ((ids === undefined) === (conversation === undefined)) {
+          return yield* Effect.fail(invalid("Send either account_ids or conversation_id"))
+        }
         const people = Input.asList<bigint>(ids).filter((id) => id !== me.id).map((id) => AccountId.make(id))
-        return directPosts(deps, request, me, { people })
+        return yield* directPosts(deps, request, me, {
+          chat: conversation === undefined ? { people } : { conversation }
+        })
       })
   )
 
@@ -118,6 +141,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: Output.partial(ConversationSchemas.Conversation)
   }),
   documented(remove(deps), { summary: "Remove a conversation from my list", answer: Output.empty }),
+  documented(leave(deps), {
+    summary: "Get no more messages among the people of this conversation, until I write to them again",
+    answer: Output.empty
+  }),
   documented(timeline(deps), {
     summary: "My direct posts, for clients that do not know conversations",
     input: decodePage,
@@ -125,8 +152,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   }),
   documented(history(deps), {
     summary: "The direct posts between you and exactly these people, from all your conversations with them",
-    input: [decodePeople, decodePage],
-    fields: { account_ids: "The other people. Your own id for posts that reached nobody else" },
+    input: [decodeChat, decodePage],
+    fields: {
+      account_ids: "The other people. Your own id for posts that reached nobody else",
+      conversation_id: "Instead of `account_ids`: the people of this conversation, including those who are gone"
+    },
     answer: Output.paged(PostSchemas.Status)
   })
 ]

@@ -234,7 +234,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
     summary: "My notifications, in groups",
     input: decodePage,
-    fields: { supported_types: supportedTypes, grouped_types: "The types to group, and `reply` for the replies to one of my posts. Default: all that can be grouped, without `reply`" },
+    fields: {
+      supported_types: supportedTypes,
+      grouped_types:
+        "The types to group, and `reply` for the replies to one of my posts. Default: all that can be grouped, without `reply`"
+    },
     answer: Output.linked(NotificationSchemas.GroupedNotifications)
   }),
   documented(unread(deps), {

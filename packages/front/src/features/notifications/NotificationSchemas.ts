@@ -76,7 +76,10 @@ const NotificationGroup = entity("NotificationGroup", "Notifications of one kind
   latest_page_notification_at: optional(Time),
   sample_account_ids: list(Id),
   status_id: orNull(Id),
-  in_reply_to_id: about(optional(Id), "For a group of replies: the post that they answer. `status_id` is the newest reply")
+  in_reply_to_id: about(
+    optional(Id),
+    "For a group of replies: the post that they answer. `status_id` is the newest reply"
+  )
 }))
 
 export const GroupedNotifications = entity(

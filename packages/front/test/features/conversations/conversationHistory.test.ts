@@ -35,9 +35,8 @@ describe("the history with some people", () => {
         assert.strictEqual((yield* client.call("GET", path, { token: ann.token })).status, 422)
         assert.strictEqual((yield* client.call("GET", `${path}?account_ids[]=${ann.id}`)).status, 401)
 
-        // The list of conversations no longer names a suspended account, so a client cannot ask for it.
         yield* (yield* Moderators.make(client)).suspend(cat)
-        assert.deepStrictEqual(yield* historyOf(client, ann, bob), [otherThread, group, answer, first])
+        assert.deepStrictEqual(yield* historyOf(client, ann, bob), [otherThread, answer, first])
       })
     ))
 })

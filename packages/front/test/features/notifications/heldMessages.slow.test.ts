@@ -178,16 +178,15 @@ test("an answered chat is all threads with the same people", function*({ ann, bo
   yield* ann.post("@eve No message", { visibility: "private" })
   yield* cat.message("@eve Not from Ann")
   const stay = [yield* bob.message("@ann New thread"), yield* cat.message("@dan @ann Same people")]
-  stay.push(yield* fay.message("@ann Gus is gone"))
   const move = [yield* bob.message("@ann @eve More people"), yield* dan.message("@ann Fewer people")]
-  move.push(yield* eve.message("@ann Unanswered"))
+  move.push(yield* eve.message("@ann Unanswered"), yield* fay.message("@ann Without Gus"))
   yield* sql`UPDATE accounts SET disabled_at = now() WHERE id = ${BigInt(gus.id)}`
   yield* readAll(ann)
   yield* ann.send("PUT", "x/safety_mode", { duration: "day", hold_recent: true })
   const ids = (yield* ann.send("GET", "v1/timelines/direct")).map(({ id }) => id)
   const shown = [...stay, ...move].filter(({ id }) => ids.includes(id))
   assert.deepStrictEqual(shown.map(({ content }) => content), stay.map(({ content }) => content))
-  assert.deepStrictEqual(yield* heldFor(ann), { bob: 1, dan: 1, eve: 1 })
+  assert.deepStrictEqual(yield* heldFor(ann), { bob: 1, dan: 1, eve: 1, fay: 1 })
 })
 
 test("a request opens with the messages that it counts", function*({ ann, bob, eve, sql }) {

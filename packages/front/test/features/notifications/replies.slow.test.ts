@@ -45,9 +45,14 @@ it.live(
 
     // An edit is new text from a stranger.
     yield* as(ann, "POST", `v1/accounts/${bob.id}/unfollow`)
-    yield* as(ann, "POST", "v1/markers", { notifications: { last_read_id: (yield* as(ann, "GET", "v1/notifications"))[0].id } })
+    yield* as(ann, "POST", "v1/markers", {
+      notifications: { last_read_id: (yield* as(ann, "GET", "v1/notifications"))[0].id }
+    })
     yield* as(ann, "PUT", "x/safety_mode", { duration: "day" })
-    const isListed = Effect.map(as(ann, "GET", "v1/notifications"), (all) => all.some(({ status }) => status.id === plain.id))
+    const isListed = Effect.map(
+      as(ann, "GET", "v1/notifications"),
+      (all) => all.some(({ status }) => status.id === plain.id)
+    )
     assert.isTrue(yield* isListed)
     yield* as(bob, "PUT", `v1/statuses/${plain.id}`, { status: "an insult" })
     assert.isFalse(yield* isListed)
@@ -57,8 +62,10 @@ it.live(
 it.live(
   "a group has each visible reply, and each person once",
   story(function*({ ann, as, bob, cat, client, groups, own, reply }) {
-    const summary = Effect.map(groups(), (all) =>
-      all.map((one) => [one.in_reply_to_id, one.status_id, one.notifications_count, one.sample_account_ids]))
+    const summary = Effect.map(
+      groups(),
+      (all) => all.map((one) => [one.in_reply_to_id, one.status_id, one.notifications_count, one.sample_account_ids])
+    )
     const other = yield* reply(cat, yield* client.post(ann, "another"))
     yield* as(ann, "POST", `v1/accounts/${bob.id}/follow`)
     const [first, second] = [yield* reply(bob, own), yield* reply(cat, own, "@ann with the name")]
@@ -66,7 +73,11 @@ it.live(
     const rest = [other.in_reply_to_id, other.id, 1, [cat.id]]
     assert.deepStrictEqual(yield* summary, [[own.id, fourth.id, 4, [bob.id, cat.id]], rest])
 
-    const single = [...yield* as(ann, "GET", "v1/notifications"), ...yield* groups(""), ...yield* groups("grouped_types[]=mention")]
+    const single = [
+      ...yield* as(ann, "GET", "v1/notifications"),
+      ...yield* groups(""),
+      ...yield* groups("grouped_types[]=mention")
+    ]
     assert.lengthOf(single, 15)
     for (const one of single) assert.match(one.group_key, /^ungrouped-/)
 
@@ -74,10 +85,18 @@ it.live(
     yield* as(bob, "DELETE", `v1/statuses/${first.id}`)
     assert.deepStrictEqual(yield* summary, [[own.id, third.id, 2, [bob.id, cat.id]], rest])
     const path = `v2/notifications/${(yield* groups())[0].group_key}`
-    assert.include((yield* as(ann, "GET", path)).notification_groups[0], { status_id: third.id, notifications_count: 2 })
+    assert.include((yield* as(ann, "GET", path)).notification_groups[0], {
+      status_id: third.id,
+      notifications_count: 2
+    })
 
     const keywords_attributes = [{ keyword: "spoiler" }]
-    const filter = yield* as(ann, "POST", "v2/filters", { title: "No", context: ["notifications"], filter_action: "hide", keywords_attributes })
+    const filter = yield* as(ann, "POST", "v2/filters", {
+      title: "No",
+      context: ["notifications"],
+      filter_action: "hide",
+      keywords_attributes
+    })
     assert.deepStrictEqual((yield* groups()).map(({ status_id }) => status_id), [second.id, other.id])
     yield* as(ann, "DELETE", `v2/filters/${filter.id}`)
 

@@ -26,8 +26,8 @@ const callerOf = (client, token) => (request, body = {}) => {
 }
 
 /** Apps that group notifications know no group of mentions. */
-const getsSingleReplies = Effect.fnUntraced(function*(client, ann, app) {
-  const [own, replier] = [yield* client.post(ann, "mine"), yield* client.signUp("replier")]
+const getsSingleReplies = Effect.fnUntraced(function*(client, ann, replier, app) {
+  const own = yield* client.post(ann, "mine")
   yield* app(`POST v1/accounts/${replier.id}/follow`)
   yield* app("PATCH v2/notifications/policy", { json: { for_not_followers: "accept" } })
   for (const text of ["one", "two"]) yield* client.post(replier, text, { in_reply_to_id: own.id })
@@ -36,7 +36,10 @@ const getsSingleReplies = Effect.fnUntraced(function*(client, ann, app) {
   for (const query of ["", "grouped_types[]=favourite&grouped_types[]=reblog&grouped_types[]=follow"]) {
     found.push(...(yield* app(`GET v2/notifications?${from}&${query}`)).notification_groups)
   }
-  assert.deepStrictEqual(found.map(({ group_key, type }) => `${type} ${group_key.split("-")[0]}`), Array(6).fill("mention ungrouped"))
+  assert.deepStrictEqual(
+    found.map(({ group_key, type }) => `${type} ${group_key.split("-")[0]}`),
+    Array(6).fill("mention ungrouped")
+  )
 })
 
 /** `app` calls as ann in the phone app, and `script` as ann in another program. `encoding` is that of the login. */
@@ -44,7 +47,7 @@ const session = (redirect_uri, encoding, story) => () =>
   withFront(
     Effect.fnUntraced(function*(client) {
       const ann = yield* client.signUpWith("ann", scope)
-      const bob = yield* client.signUp("bob")
+      const [bob, replier] = [yield* client.signUp("bob"), yield* client.signUp("replier")]
       const send = (path, fields) => client.ok("POST", path, { [encoding]: fields })
       const { client_id, client_secret } = yield* send("/api/v1/apps", {
         client_name: "Phone",
@@ -72,7 +75,7 @@ const session = (redirect_uri, encoding, story) => () =>
         assert.deepStrictEqual([header, header_static].map((url) => url.split("/").at(-1)), [name, name])
       }
       yield* Effect.scoped(Effect.gen(() => story({ ann, app, bob, client, script, token })))
-      yield* getsSingleReplies(client, ann, app)
+      yield* getsSingleReplies(client, ann, replier, app)
       yield* send("/oauth/revoke", { client_id, client_secret, token })
       assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
     }),

@@ -38,6 +38,7 @@ const fillTheRest = Effect.fnUntraced(function*(client: Client, person: Someone,
     "INSERT INTO invitations (code, account) VALUES ('welcome', $1)",
     "INSERT INTO sanctions (account, kind) VALUES ($1, 'none')",
     "INSERT INTO login_methods (account, kind, secret, name) VALUES ($1, 'passkey', 'hidden', 'Phone')",
+    `INSERT INTO left_chats (account, people) VALUES ($1, '{1,${other.id}}')`,
     "INSERT INTO safety_modes VALUES ($1, now())",
     "INSERT INTO active_days VALUES ($1, '2026-01-01', 1)",
     "INSERT INTO app_active_days VALUES ($1, '2026-01-01', 1 << 30)"
@@ -166,6 +167,7 @@ describe("the download of a person's data", () => {
         yield* fillTheRest(client, ann, bob, theirs.id)
         const full = yield* download(client, ann)
         assert.deepStrictEqual(missingIn(full), [])
+        assert.deepStrictEqual(JSON.parse(String(full.get("left_chats.json")))[0].people, ["bob"])
         assert.notInclude(String(full.get("login_methods.json")), "hidden")
         assert.deepInclude(JSON.parse(String(full.get("active_days.json"))), { month: "2026-01", days: [1, 31] })
       })

@@ -1,6 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 import type { AreaTexts } from "../en.ts"
-import { isolated } from "../Grammar.ts"
+import { counted, isolated } from "../Grammar.ts"
 
 export const conversations: AreaTexts["conversations"] = {
   requests: (count: string) => `الطلبات (${count})`,
@@ -33,6 +33,21 @@ export const conversations: AreaTexts["conversations"] = {
   send: "إرسال",
   blocked: (name) => `لقد حظرت ${isolated(name)}. يلزم إلغاء الحظر لإرسال رسالة.`,
   unreachable: (name) => `لا يمكنك إرسال رسائل إلى ${isolated(name)}.`,
+  leave: "مغادرة المحادثة",
+  leaveQuestion: "هل تريد مغادرة هذه المحادثة؟ سيُبلَّغ الآخرون، ولن تصلك رسائلها بعد الآن. يمكنك العودة بالكتابة فيها.",
+  farewell: "غادرتُ هذه المحادثة.",
+  left: "غادرتَ هذه المحادثة",
+  leftUntold: "غادرتَ هذه المحادثة، لكن تعذّر إبلاغ الآخرين.",
+  rejoin: "غادرتَ هذه المحادثة. اكتب رسالة للانضمام إليها من جديد.",
+  gone: counted("ar", {
+    one: "حساب غير متاح",
+    two: "حسابان غير متاحين",
+    few: "# حسابات غير متاحة",
+    many: "# حسابًا غير متاح",
+    other: "# حساب غير متاح"
+  }),
+  ended: "عُلِّق أحد حسابات هذه المحادثة أو حُذف، لذا لا تقبل رسائل جديدة.",
+  continue: "المتابعة مع الآخرين",
 
   // People whom the text mentions
   confirm: (names) => `هل تريد إرسالها إلى ${isolated(names)} أيضًا؟`,

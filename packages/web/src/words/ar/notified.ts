@@ -26,7 +26,13 @@ export const notified: AreaTexts["notified"] = {
     poll: () => "انتهى استطلاع"
   },
   reacted: (who: string, emoji: string) => `تفاعل ${emoji} على منشورك من ${who}`,
-  replies: counted("ar", { one: "رد واحد على منشورك", two: "ردان على منشورك", few: "# ردود على منشورك", many: "# ردًا على منشورك", other: "# رد على منشورك" }),
+  replies: counted("ar", {
+    one: "رد واحد على منشورك",
+    two: "ردان على منشورك",
+    few: "# ردود على منشورك",
+    many: "# ردًا على منشورك",
+    other: "# رد على منشورك"
+  }),
   fromApp: (name: string) => `إشعار من ${name}`,
   notPublished: "لم يُنشر منشورك المجدول",
   failure: {

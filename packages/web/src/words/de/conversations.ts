@@ -1,4 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
+import { counted } from "../Grammar.ts"
+
 export const conversations = {
   requests: (count: string) => `Anfragen (${count})`,
   empty: "Noch keine Nachrichten",
@@ -31,6 +33,17 @@ export const conversations = {
   send: "Senden",
   blocked: (name: string) => `Du hast ${name} blockiert. Heb die Blockierung auf, um zu schreiben.`,
   unreachable: (name: string) => `Du kannst ${name} keine Nachrichten senden.`,
+  leave: "Unterhaltung verlassen",
+  leaveQuestion:
+    "Diese Unterhaltung verlassen? Die anderen erfahren es, und du bekommst keine Nachrichten mehr daraus. Wenn du darin schreibst, bist du wieder dabei.",
+  farewell: "Ich habe diese Unterhaltung verlassen.",
+  left: "Du hast diese Unterhaltung verlassen",
+  leftUntold: "Du hast diese Unterhaltung verlassen, aber die anderen konnten nicht informiert werden.",
+  rejoin: "Du hast diese Unterhaltung verlassen. Schreib eine Nachricht, um wieder dabei zu sein.",
+  gone: counted("de", { one: "1 nicht verfügbares Konto", other: "# nicht verfügbare Konten" }),
+  ended:
+    "Ein Konto in dieser Unterhaltung wurde gesperrt oder gelöscht. Deshalb sind hier keine neuen Nachrichten möglich.",
+  continue: "Mit den anderen fortsetzen",
 
   // People whom the text mentions
   confirm: (names: string) => `Auch an ${names} senden?`,

@@ -1,4 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
+import { counted } from "../Grammar.ts"
+
 export const conversations = {
   requests: (count: string) => `Requests (${count})`,
   empty: "No messages yet",
@@ -31,6 +33,16 @@ export const conversations = {
   send: "Send",
   blocked: (name: string) => `You blocked ${name}. Unblock them to send a message.`,
   unreachable: (name: string) => `You can’t send messages to ${name}.`,
+  leave: "Leave conversation",
+  leaveQuestion:
+    "Leave this conversation? The others are told, and you get no more of its messages. You can come back by writing in it.",
+  farewell: "I have left this conversation.",
+  left: "You left this conversation",
+  leftUntold: "You left this conversation, but the others could not be told.",
+  rejoin: "You left this conversation. Write a message to join it again.",
+  gone: counted("en", { one: "1 unavailable account", other: "# unavailable accounts" }),
+  ended: "Someone in this conversation was suspended or deleted their account, so it takes no new messages.",
+  continue: "Continue with the others",
 
   // People whom the text mentions
   confirm: (names: string) => `Send this to ${names} too?`,

@@ -1,4 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
+import { counted } from "../Grammar.ts"
+
 export const conversations = {
   requests: (count: string) => `Solicitudes (${count})`,
   empty: "Aún no hay mensajes",
@@ -30,6 +32,16 @@ export const conversations = {
   send: "Enviar",
   blocked: (name: string) => `Has bloqueado a ${name}. Quita el bloqueo para escribirle.`,
   unreachable: (name: string) => `No puedes enviar mensajes a ${name}.`,
+  leave: "Salir de la conversación",
+  leaveQuestion:
+    "¿Salir de esta conversación? Se avisará a los demás y no recibirás más mensajes de ella. Puedes volver escribiendo en ella.",
+  farewell: "He salido de esta conversación.",
+  left: "Saliste de esta conversación",
+  leftUntold: "Saliste de esta conversación, pero no se pudo avisar a los demás.",
+  rejoin: "Saliste de esta conversación. Escribe un mensaje para volver.",
+  gone: counted("es", { one: "1 cuenta no disponible", other: "# cuentas no disponibles" }),
+  ended: "Una cuenta de esta conversación fue suspendida o eliminada, así que no admite mensajes nuevos.",
+  continue: "Continuar con los demás",
 
   // People whom the text mentions
   confirm: (names: string) => `¿Enviarlo también a ${names}?`,

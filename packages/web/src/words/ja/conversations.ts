@@ -1,5 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 import type { AreaTexts } from "../en.ts"
+import { counted } from "../Grammar.ts"
 
 export const conversations: AreaTexts["conversations"] = {
   requests: (count: string) => `リクエスト (${count})`,
@@ -33,6 +34,16 @@ export const conversations: AreaTexts["conversations"] = {
   send: "送信",
   blocked: (name) => `${name}さんをブロックしています。送信するにはブロックを解除してください。`,
   unreachable: (name) => `${name}さんにはメッセージを送れません。`,
+  leave: "会話から退出",
+  leaveQuestion:
+    "この会話から退出しますか？他の参加者に知らされ、この会話のメッセージは届かなくなります。書き込むと再び参加できます。",
+  farewell: "この会話から退出しました。",
+  left: "この会話から退出しました",
+  leftUntold: "この会話から退出しましたが、他の参加者に知らせることができませんでした。",
+  rejoin: "この会話から退出しました。メッセージを書くと再び参加できます。",
+  gone: counted("ja", { other: "利用できないアカウント#件" }),
+  ended: "この会話のアカウントが停止または削除されたため、新しいメッセージは送れません。",
+  continue: "残りの人と続ける",
 
   // People whom the text mentions
   confirm: (names) => `${names}さんにも送信しますか？`,

@@ -1,5 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 import type { AreaTexts } from "../en.ts"
+import { counted } from "../Grammar.ts"
 
 export const conversations: AreaTexts["conversations"] = {
   requests: (count: string) => `请求 (${count})`,
@@ -32,6 +33,15 @@ export const conversations: AreaTexts["conversations"] = {
   send: "发送",
   blocked: (name) => `你已屏蔽 ${name}。取消屏蔽后才能发私信。`,
   unreachable: (name) => `你无法给 ${name} 发私信。`,
+  leave: "退出对话",
+  leaveQuestion: "要退出这个对话吗？其他人会得知，你也不会再收到其中的私信。在对话中发言即可重新加入。",
+  farewell: "我已退出这个对话。",
+  left: "你已退出这个对话",
+  leftUntold: "你已退出这个对话，但未能告知其他人。",
+  rejoin: "你已退出这个对话。发送私信即可重新加入。",
+  gone: counted("zh", { other: "# 个不可用的账号" }),
+  ended: "这个对话中有账号已被封禁或删除，因此无法再发送新私信。",
+  continue: "与其他人继续",
 
   // People whom the text mentions
   confirm: (names) => `也发给 ${names} 吗？`,

@@ -375,6 +375,15 @@ BEGIN
   END IF;
   RETURN NULL;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION has_left_chat(person bigint, members bigint[])
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF cardinality(members) < 2 THEN RETURN false; END IF;
+  RETURN EXISTS (SELECT FROM left_chats WHERE account = person AND people = array_remove(members, person));
+END $function$`,
   `CREATE OR REPLACE FUNCTION hears(receiver bigint, other bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -489,6 +498,50 @@ BEGIN
     RETURN keeps_out(receiver, other)::int;
   END IF;
   RETURN result;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION merge_notification()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  kinds smallint[] := ARRAY[4, 11, 6]::smallint[];
+  post bigint := NEW.object;
+  known notifications;
+  best smallint;
+BEGIN
+  IF NEW.kind = ANY (kinds) THEN
+    SELECT n.* INTO known FROM unnest(kinds) k, LATERAL (
+      SELECT * FROM notifications WHERE account = NEW.account AND kind = k AND object = post
+        AND from_account BETWEEN NEW.from_account AND NEW.from_account ORDER BY from_account LIMIT 1) n
+    WHERE NOT withdrawn
+    ORDER BY kind <> NEW.kind LIMIT 1;
+  ELSE
+    IF NEW.kind = 12 THEN SELECT quoted INTO post FROM quotes WHERE post_id = NEW.object; END IF;
+    SELECT n.* INTO known FROM unnest(ARRAY[4, 5]) k, LATERAL (
+      SELECT * FROM notifications WHERE account = NEW.account AND kind = k AND object = post
+        AND from_account BETWEEN NEW.from_account AND NEW.from_account ORDER BY from_account LIMIT 1) n
+    WHERE NOT filtered AND (arrived = pg_current_xact_id()
+        OR created_at >= (SELECT f.created_at FROM notification_fanouts f WHERE f.post_id = post AND f.kind = NEW.kind))
+    LIMIT 1;
+  END IF;
+  IF known.id IS NULL OR known.kind = NEW.kind THEN RETURN NEW; END IF;
+  IF (NEW.filtered AND NOT known.filtered) OR NEW.kind = ANY (known.merged) THEN RETURN NULL; END IF;
+  IF known.filtered AND NOT NEW.filtered THEN
+    DELETE FROM notifications WHERE account = NEW.account AND id = known.id;
+    DELETE FROM notification_requests r
+    WHERE r.account = NEW.account AND r.from_account = NEW.from_account AND NOT r.accepted AND NOT EXISTS (
+      SELECT FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered);
+    NEW.merged := known.kind || known.merged;
+    NEW.group_key := NULL;
+    RETURN NEW;
+  END IF;
+  best := CASE WHEN array_position(kinds, NEW.kind) < array_position(kinds, known.kind) THEN NEW.kind ELSE known.kind END;
+  DELETE FROM notifications
+  WHERE account = NEW.account AND kind = best AND object = post AND from_account = NEW.from_account AND withdrawn;
+  UPDATE notifications SET kind = best, merged = array_remove(ARRAY[known.kind, NEW.kind] || known.merged, best), group_key = NULL
+  WHERE account = NEW.account AND id = known.id;
+  IF NOT NEW.filtered THEN PERFORM queue_push(NEW.account, ARRAY[known.id], known.kind || known.merged); END IF;
+  RETURN NULL;
 END $function$`,
   `CREATE OR REPLACE FUNCTION newcomer_verdict(receiver bigint, other bigint, post bigint, private boolean DEFAULT false)
  RETURNS smallint
@@ -636,7 +689,7 @@ DECLARE
       AND (hears(follower, m.author) OR NOT EXISTS (SELECT FROM authors WHERE account = m.author)));
 BEGIN
   WITH renewed AS (
-    UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false,
+    UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false, group_key = NULL,
       merged = CASE WHEN n.kind = 6 OR 6 = ANY (n.merged)
         THEN n.merged ELSE n.merged || 6::smallint END
     WHERE n.account = ANY (people) AND n.kind IN (4, 6, 11)
@@ -662,12 +715,14 @@ BEGIN
   PERFORM quote_notify_each(11, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)),
     array_agg(o.author), array_agg(q.post_id))
   FROM quotes q
-  CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
+  CROSS JOIN LATERAL (SELECT author, visibility, mentions FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
   CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
   WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (is_open(p.visibility)
     OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = q.post_id OFFSET 0)
     OR (is_followers_only(p.visibility)
       AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
+    AND NOT (is_message_or_in_private_group(p.visibility) AND has_left_chat(o.author,
+      ARRAY(SELECT p.author UNION SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(p.mentions) m ORDER BY 1)))
   HAVING count(*) > 0;
 END $function$`,
   `CREATE OR REPLACE FUNCTION post_moderated()
