@@ -14,7 +14,7 @@ const addresses = [
 it.live("datacenters add names the used database that it finds, and ignores it for a new site", () =>
   Effect.gen(function*() {
     const DATABASE_URL = yield* TestCluster.database(inject("postgresUrl"))
-    yield* SqlClient.SqlClient.use((sql) => sql`INSERT INTO machine_leases (machine, high_water) VALUES (20, 1)`).pipe(
+    yield* SqlClient.SqlClient.use((sql) => sql`INSERT INTO machine_leases (machine, high_water) VALUES (20, 2)`).pipe(
       Effect.provide(TestCluster.stores(DATABASE_URL, "test"))
     )
     const add = Effect.fnUntraced(function*(folder, ...args) {

@@ -2,7 +2,7 @@
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Groups from "@rookery/domain/groups/Groups"
-import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Renaming from "@rookery/front/features/accounts/Renaming"
 import type { Registry } from "@rookery/front/features/auth/Registry"
 import * as Secrets from "@rookery/front/features/auth/Secrets"
@@ -62,7 +62,7 @@ export const create = Effect.fnUntraced(function*(person: NewPerson, registry: R
   if (problem !== undefined) return yield* new AdminError({ message: problem })
   const directory = yield* ShardDirectory.make
   const passwordHash = yield* Passwords.hashPassword(person.password)
-  const id = AccountId.make(yield* (yield* IdSource).mint)
+  const id = yield* (yield* IdSource).mintAccount
   const { admin, email, username } = person
   const made = yield* Effect.catchTag(
     registry.createAccount({ id, shard: directory.shardOf(`${id}`), username, email, passwordHash, admin }),
@@ -118,7 +118,7 @@ export const token = Effect.fnUntraced(function*(username: string, prefix: strin
     redirectUris: [],
     scopes: SCOPES
   }))
-  const secret = Secrets.mint(prefix)
+  const secret = Secrets.mintFor(account.id, prefix)
   yield* oauth.createToken({
     tokenHash: Secrets.digest(secret),
     appId: app.id,

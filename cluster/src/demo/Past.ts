@@ -3,7 +3,7 @@
  * the API, the server takes its ids from here.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { IdSource } from "@rookery/store/ids/IdSource"
+import { type IdSource, minting } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -14,16 +14,14 @@ export interface Past {
 }
 
 export const make = (): Past => {
-  let floor: bigint | undefined
-  let last = 0n
-  const next = (): bigint => last = floor! > last ? floor! : last + 1n
+  let time: number | undefined
+  let last = 0
+  // Each id gets a millisecond of its own, so that ids rise whatever their machines are.
+  const moved = (id: bigint): bigint =>
+    time === undefined ? id : Snowflake.make(last = Math.max(time, last + 1), Snowflake.machineOf(id), 0)
   return {
-    goTo: (millis) => void (floor = millis === undefined ? undefined : Snowflake.floorAt(Math.floor(millis))),
-    ids: (real) => ({
-      mint: Effect.suspend(() => floor === undefined ? real.mint : Effect.sync(next)),
-      mintMany: (length) =>
-        Effect.suspend(() => floor === undefined ? real.mintMany(length) : Effect.succeed(Array.from({ length }, next)))
-    })
+    goTo: (millis) => void (time = millis === undefined ? undefined : Math.floor(millis)),
+    ids: (real) => minting((machines) => Effect.map(real.mintOn(machines), (ids) => ids.map(moved)), real.accountMachines)
   }
 }
 

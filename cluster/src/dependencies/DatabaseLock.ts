@@ -5,7 +5,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
-import { sharedHolder } from "@rookery/store/ids/LeaseStore"
+import { sharedHolder } from "@rookery/store/ids/MachineRanges"
 import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Data, Deferred, Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"

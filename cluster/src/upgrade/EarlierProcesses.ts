@@ -1,6 +1,6 @@
 /** Keeps a migration from running beside processes that are older than the previous release. */
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
-import { sharedHolder } from "@rookery/store/ids/LeaseStore"
+import { sharedHolder } from "@rookery/store/ids/MachineRanges"
 import { Effect, Schedule } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"

@@ -30,7 +30,7 @@ const makeServer = Effect.fnUntraced(function*(more: CellFolder.Environment = {}
     (folder) => Effect.sync(() => rmSync(folder, { recursive: true, force: true }))
   )
   const DATABASE_URL = yield* TestCluster.database(inject("postgresUrl"))
-  yield* SqlClient.SqlClient.use((sql) => sql`INSERT INTO machine_leases (machine, high_water) VALUES (20, 1)`).pipe(
+  yield* SqlClient.SqlClient.use((sql) => sql`INSERT INTO machine_leases (machine, high_water) VALUES (20, 2)`).pipe(
     Effect.provide(TestCluster.stores(DATABASE_URL, "test"))
   )
   const port = yield* findFreePort

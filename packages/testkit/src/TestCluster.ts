@@ -77,6 +77,8 @@ export interface Options<E> {
   readonly entityIdleMillis?: number
   /** The machine number in new ids; 0 by default. */
   readonly machine?: number
+  /** The machine numbers of new accounts. By default, they get `machine`. */
+  readonly accountMachines?: ReadonlyArray<number>
   /** For tests with several datacenters. */
   readonly replication?: Effect.Effect<Replication.Replication, E, ReplicationServices>
 }
@@ -154,7 +156,7 @@ export const layer = <E>(options: Options<E>) =>
         : Layer.provideMerge(AllStores.layer, options.pool),
       options.snapshots,
       media,
-      LocalIds.layer(options.machine),
+      LocalIds.layer(options.machine, options.accountMachines),
       RateLimitsMemory.layer,
       SharedResultsAlone.layer
     ])

@@ -7,7 +7,7 @@ import { machineMax } from "@rookery/domain/ids/Snowflake"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as Client from "@rookery/store/db/Client"
 import { schemaOf } from "@rookery/store/db/Migrate"
-import { sharedHolder } from "@rookery/store/ids/LeaseStore"
+import { keptMax, sharedHolder } from "@rookery/store/ids/MachineRanges"
 import { Console, Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { existsSync } from "node:fs"
@@ -34,7 +34,7 @@ export const readUsage = Effect.gen(function*() {
       WHERE greatest(high_water, CASE WHEN holder <> ${sharedHolder} THEN expires_at END) >= millis_of(now())) AS "highestActive"
     FROM machine_leases, LATERAL (
       SELECT CASE WHEN machine < ${machines}::int THEN machine ELSE (machine - ${machines}::int) / ${parts}::int END) n (number)
-    WHERE high_water > 0 AND NOT EXISTS (SELECT FROM gossip_datacenters) HAVING count(*) > 0`
+    WHERE high_water > 0 AND NOT EXISTS (SELECT FROM gossip_datacenters) HAVING max(high_water) > 1`
   return usage
 })
 
@@ -85,9 +85,6 @@ export const requireUsage = Effect.scoped(Effect.gen(function*() {
 }))
 
 type Numbers = Pick<Topology.Datacenter, "formerMachines" | "machines">
-
-/** A server keeps at most half of the numbers, so that 32 cells can follow. */
-const keptMax = machines / 2
 
 /**
  * Gives the server all numbers that it has used, rounded up to a multiple of `count`. If that is too many, it keeps only

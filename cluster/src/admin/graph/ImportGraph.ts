@@ -150,9 +150,10 @@ const importPosts = Effect.fnUntraced(function*(run: Run) {
   const bar = ProgressBar.start("posts", total, done?.nextLine ?? 0)
   for (let at = done?.nextLine ?? 0; at < total; at += BATCH) {
     const count = Math.min(BATCH, total - at)
-    const ids = yield* run.ids.mintMany(count)
+    const authors = Array.from({ length: count }, (_, i) => everyone[(at + i) % everyone.length]!)
+    const ids = yield* run.ids.mintFor(authors.map(([, { id }]) => id))
     const posts = ids.map((id, i) => {
-      const [name, { id: author, no: authorNo, username }] = everyone[(at + i) % everyone.length]!
+      const [name, { id: author, no: authorNo, username }] = authors[i]!
       const seed = Number.isSafeInteger(Number(name)) ? Number(name) : (at + i) % everyone.length
       const round = Math.floor((at + i) / everyone.length)
       return { id: PostId.make(id), author, authorNo, text: makeText(seed, round, options.postTextBytes, username) }

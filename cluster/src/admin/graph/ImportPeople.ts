@@ -1,5 +1,4 @@
 /** Finds or creates the accounts of an import. */
-import { AccountId } from "@rookery/domain/ids/Ids"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
@@ -82,9 +81,9 @@ export const importHere: ImportAccounts = (accounts, around = identity) =>
   })
 
 const mint = ({ directory, ids }: People, usernames: ReadonlyArray<string>) =>
-  Effect.map(ids.mintMany(usernames.length), (minted) =>
+  Effect.map(ids.mintAccounts(usernames.length), (minted) =>
     usernames.map((username, i): BulkImport.ImportAccount => ({
-      id: AccountId.make(minted[i]!),
+      id: minted[i]!,
       shard: directory.shardOf(`${minted[i]!}`),
       username
     })))

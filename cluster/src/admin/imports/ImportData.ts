@@ -256,8 +256,8 @@ const writeAll = Effect.fnUntraced(function*<Batch extends { readonly length: nu
   return { lines, written } satisfies Tally
 })
 
-const requirePastIds = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, machine: number) {
-  const other = yield* ImportWriter.formerOwner(sql, machine)
+const requirePastIds = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, machines: ImportWriter.Machines) {
+  const other = yield* ImportWriter.formerOwner(sql, machines)
   if (other === undefined) return
   const message = `this datacenter has its machine numbers from ${other}, so it cannot make ids for earlier ` +
     `times: import in ${other}`
@@ -279,14 +279,14 @@ export const importData = Effect.fnUntraced(
     if (staging === undefined) return yield* new AdminError({ message: "another import is running; wait for its end" })
     // The id has the database's time, and a machine number of this datacenter.
     const start = yield* people.ids.mint
-    const machine = Snowflake.machineOf(start)
-    yield* requirePastIds(sql, machine)
+    const machines = { machine: Snowflake.machineOf(start), accountMachines: people.ids.accountMachines() }
+    yield* requirePastIds(sql, machines)
     const pictures = yield* PictureImport.open(options.pictures)
     const site = yield* siteFor(app, app.spreads, pictures.read)
     const { shardOf } = people.directory
     const here = ImportWriter.make(sql, {
       app,
-      machine,
+      machines,
       shardOf,
       createAccounts: importAccounts,
       namesTaken,

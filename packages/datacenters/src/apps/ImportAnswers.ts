@@ -73,10 +73,10 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, sett
 
   const writerFor = Effect.fnUntraced(function*(app: ImportingApp, from: number, makesIds: boolean) {
     const uploads = yield* uploadsFrom(from)
-    const machine = Snowflake.machineOf(yield* ids.mint)
-    const former = makesIds ? yield* ImportWriter.formerOwner(sql, machine) : undefined
+    const machines = { machine: Snowflake.machineOf(yield* ids.mint), accountMachines: ids.accountMachines() }
+    const former = makesIds ? yield* ImportWriter.formerOwner(sql, machines) : undefined
     if (former === undefined) {
-      return ImportWriter.make(sql, { app, machine, shardOf, createAccounts, namesTaken, uploads })
+      return ImportWriter.make(sql, { app, machines, shardOf, createAccounts, namesTaken, uploads })
     }
     return yield* Effect.fail(`it has its machine numbers from ${former}, so it cannot make ids for earlier times`)
   })

@@ -53,10 +53,18 @@ BEGIN
 END $$;
 
 -- The machine numbers that this database has used, each with a time that none of its ids is after.
+-- Every process uses the account machines, until they are given up.
 CREATE FUNCTION used_machines() RETURNS TABLE(machine integer, used_until bigint) LANGUAGE sql STABLE AS $$
-  SELECT CASE WHEN machine < 1024 THEN machine ELSE (machine - 1024) / 16 END,
-    max(greatest(high_water, CASE WHEN holder <> 'shared' AND expires_at > millis_of(now()) THEN expires_at END))
-  FROM machine_leases WHERE high_water > 1 GROUP BY 1
+  WITH leased (machine, until) AS (
+    SELECT CASE WHEN machine < 1024 THEN machine ELSE (machine - 1024) / 16 END,
+      greatest(high_water, CASE WHEN holder <> 'shared' AND expires_at > millis_of(now()) THEN expires_at END)
+    FROM machine_leases WHERE high_water > 1
+  )
+  SELECT machine, max(until) FROM (
+    TABLE leased UNION ALL
+    SELECT a, least(l.until, (SELECT f.until FROM former_machines f WHERE a BETWEEN f.first AND f.last AND is_remote(id_at(l.until, a))))
+    FROM account_machines() a, (SELECT max(until) AS until FROM leased HAVING count(*) > 0) l
+  ) used GROUP BY 1
 $$;
 
 -- Returns the first id of a machine at a time in milliseconds since 1970.

@@ -4,7 +4,6 @@
  * another name.
  */
 import { Bus } from "@rookery/bus/Bus"
-import { AccountId } from "@rookery/domain/ids/Ids"
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
@@ -222,7 +221,7 @@ export const serve = Effect.fnUntraced(function*({ datacenters, links }: Linked)
     MoveRequests.prepare,
     Effect.fnUntraced(function*({ email }) {
       const isEmailTaken = email !== null && (yield* EmailSql.isTaken(sql, email))
-      return { id: AccountId.make(yield* ids.mint), isEmailTaken }
+      return { id: yield* ids.mintAccount, isEmailTaken }
     })
   )
 })

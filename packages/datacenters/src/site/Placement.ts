@@ -2,7 +2,7 @@
  * Chooses the cell of a new account: the inviter's, or the open one with the fewest accounts. Full cells get one only if
  * no other is open.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { Cache, Clock, Effect, Exit, Random } from "effect"
 import * as Datacenters from "../Datacenters.ts"
@@ -38,7 +38,7 @@ const makeOffer = Effect.fnUntraced(function*(topology: Limited, store: CellStor
   return Effect.all({
     state: stateOf(topology, store),
     accounts: Cache.get(counted, undefined),
-    id: Effect.map(ids.mint, (id) => AccountId.make(id))
+    id: ids.mintAccount
   }).pipe(Effect.map((found) => ({ ...found, isFull: isFull(topology, found.accounts) })))
 })
 

@@ -30,6 +30,9 @@ export const machineOf = (id: bigint): number => Number((id >> machineShift) & 1
 
 export const sequenceOf = (id: bigint): number => Number(id & 4095n)
 
+/** The id with the same time and sequence on another machine. */
+export const withMachine = (id: bigint, machine: number): bigint => make(millisOf(id), machine, sequenceOf(id))
+
 /** The lowest possible id at `millis` (since 1970) on any machine. 0 for times before 2025. */
 export const floorAt = (millis: number): bigint =>
   millis <= epochMillis ? 0n : BigInt(Math.floor(millis) - epochMillis) << timeShift

@@ -15,7 +15,9 @@ export const features = {
   /** 0.11 would show the group key of a reply's notification to every app. */
   replyGroups: 8,
   /** 0.11 chooses a runner for each origin that it repairs from. */
-  repairOnOneRunner: 8
+  repairOnOneRunner: 8,
+  /** 0.11 gives all posts and pictures the machine number of its process, and its secrets have none. */
+  accountMachines: 8
 } as const
 
 export type Feature = keyof typeof features

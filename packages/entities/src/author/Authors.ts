@@ -99,7 +99,7 @@ const makeTurn = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
       if (submissions.length === 0) return Effect.void
       const generation = runner.followerCache.generation()
       return commit(submissions).pipe(
-        Effect.map((results) => settle(submissions, results, generation)),
+        Effect.map(({ proposals, results }) => settle(proposals, results, generation)),
         Effect.catchCause((cause) => failAll(submissions, cause))
       )
     }

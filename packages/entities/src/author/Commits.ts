@@ -10,7 +10,7 @@ import { published, publishGroupSize } from "@rookery/observe/Metrics"
 import { NotFound, type Refused, refused } from "@rookery/protocol/Errors"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { PostStore, PublishResult } from "@rookery/store/posts/PostStore"
-import { Effect } from "effect"
+import { Effect, Order } from "effect"
 import * as AuthorState from "./AuthorState.ts"
 
 /** Maximum posts in one transaction. */
@@ -47,19 +47,22 @@ const mayHaveNotified = (result: PublishResult): boolean =>
 /**
  * Returns a function that commits each draft once for its request key, and only if the row version that its author
  * knows is current. An actor that has just started knows no version. Then the commit reads the row itself, which saves
- * a query for nearly every post, since most people post rarely.
+ * a query for nearly every post, since most people post rarely. The function returns the proposals in the order of their
+ * new ids, and their results in that order.
  */
 export const make = (write: PostStore["Service"]["publish"], claimMillis: number, hooks: PublishHooks) =>
   Effect.map(IdSource, (ids) =>
-    Effect.fnUntraced(function*(proposals: ReadonlyArray<Proposal>) {
-      const minted = yield* ids.mintMany(proposals.length)
+    Effect.fnUntraced(function*<P extends Proposal>(given: ReadonlyArray<P>) {
+      const minted = yield* ids.mintFor(given.map(({ state }) => state.account))
+      const order = [...given.keys()].sort((a, b) => Order.BigInt(minted[a]!, minted[b]!))
+      const proposals = order.map((i) => given[i]!)
       const lead = ids.leadMillis?.() ?? 0
       const results = yield* write(proposals.map(({ draft, requestKey, state, ticket }, i) => ({
-        id: PostId.make(minted[i]!),
+        id: PostId.make(minted[order[i]!]!),
         author: state.account,
         version: AuthorState.versionOf(state),
         requestKey,
-        draft: Parts.dated(draft, minted[i]!, lead),
+        draft: Parts.dated(draft, minted[order[i]!]!, lead),
         claimMillis,
         wantsFollowers: AuthorState.lacksFollowers(state),
         ticket
@@ -72,5 +75,5 @@ export const make = (write: PostStore["Service"]["publish"], claimMillis: number
       if (repeated.length > 0 && hooks.onRepeated) yield* hooks.onRepeated(repeated)
       published.value += posts.length
       publishGroupSize.observe(proposals.length)
-      return results
+      return { proposals, results }
     }))

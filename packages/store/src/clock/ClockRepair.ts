@@ -5,7 +5,7 @@
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operation, type Stored } from "../db/Statement.ts"
-import { sharedHolder } from "../ids/LeaseStore.ts"
+import { sharedHolder } from "../ids/MachineRanges.ts"
 import { StoreError } from "../StoreError.ts"
 import { reloadAllWindows } from "../timelines/WindowReload.ts"
 

@@ -25,7 +25,7 @@ export const clusterTables: Tables = {
     technical: "check_name subject kind facts reporter since seen_at mail"
   },
   machine_leases: {
-    purpose: "The machine number that each process holds for ids.",
+    purpose: "The machine number that each process holds for ids, and those that belong to accounts.",
     bound: "fixed",
     technical: "machine holder expires_at high_water start_above marked_holder"
   },

@@ -5,15 +5,10 @@ import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ClockWatch from "../clock/ClockWatch.ts"
+import { allHereSql } from "../cluster/FeatureLevelStore.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
-
-/** The machine ids of a datacenter, both inclusive. */
-export interface Block {
-  readonly first: number
-  readonly last: number
-  /** Whether a process leases only a part of a machine id. Cells do, since each of them has few. */
-  readonly isShared?: boolean
-}
+import * as MachineRanges from "./MachineRanges.ts"
+import { type Block, sharedHolder } from "./MachineRanges.ts"
 
 /** All times are milliseconds since 1970 by the database's clock. */
 export interface MachineLease {
@@ -28,6 +23,10 @@ export interface MachineLease {
   readonly databaseNow: number
   /** Set while ids must be this far ahead of `databaseNow`. */
   readonly lead?: number
+  /** Only a new lease names them. They do not change while it is held. */
+  readonly accountMachines?: ReadonlyArray<number>
+  /** Whether new accounts may get account machines. */
+  readonly takesAccounts: boolean
 }
 
 interface Row {
@@ -38,13 +37,10 @@ interface Row {
   readonly startAbove: bigint
   readonly databaseNow: bigint
   readonly lead: bigint
+  readonly takesAccounts: boolean
 }
 
-/**
- * The parts of a shared machine id have rows of their own, with numbers above those of machines. Its own row is then
- * held for good by this name, so that no process takes it whole.
- */
-export const sharedHolder = "shared"
+/** The parts of a shared machine id have rows of their own, with numbers above those of machines. */
 const machines = Snowflake.machineMax + 1
 const firstPartOf = (machine: number): number => machines + machine * parts
 
@@ -59,6 +55,7 @@ const leaseOf = (row: Row | undefined): MachineLease | undefined =>
     highWater: Number(row.highWater),
     startAbove: Number(row.startAbove),
     databaseNow: Number(row.databaseNow),
+    takesAccounts: row.takesAccounts,
     ...row.lead > 0n && { lead: Number(row.lead) }
   }
 
@@ -69,27 +66,27 @@ const columns = `machine, holder, expires_at AS "expiresAt", high_water AS "high
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const clock = sql.literal(`(SELECT now, id_lead(now) AS lead FROM (SELECT ${now} AS now) c) AS clock`)
-  const returning = sql.literal(columns)
+  const returning = sql`${sql.literal(columns)}, ${allHereSql(sql, "accountMachines")} AS "takesAccounts"`
 
   /**
    * Locks a free row whose high water has passed, or else the one that is closest to that. Used rows come first, and low
    * ones, so that the rest stays unused for more datacenters. A number that was given to another datacenter is never
-   * taken, whatever the settings of the process say.
+   * taken, whatever the settings of the process say. Nor is a row whose high water is more than `waitMillis` ahead.
    */
-  const free = (first: number, last: number) => sql`
+  const free = ({ first, last }: Block, waitMillis: number) => sql`
     free AS (
       SELECT machine AS free FROM machine_leases, ${clock}
       WHERE machine BETWEEN ${first} AND ${last} AND (holder IS NULL OR expires_at <= clock.now)
-        AND NOT is_remote(id_at(clock.now,
+        AND high_water <= clock.now + clock.lead + ${waitMillis}::bigint AND NOT is_remote(id_at(clock.now,
           CASE WHEN machine < ${machines}::int THEN machine ELSE (machine - ${machines}::int) / ${parts}::int END))
       ORDER BY greatest(high_water, clock.now + clock.lead), high_water = 0, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
     )`
 
   /** Gives a free machine id its parts. Returns false if none is free. */
-  const share = ({ first, last }: Block): Sql<boolean> =>
+  const share = (block: Block, waitMillis: number): Sql<boolean> =>
     Effect.map(
       sql`
-        WITH ${free(first, last)}, shared AS (
+        WITH ${free(block, waitMillis)}, shared AS (
           UPDATE machine_leases SET holder = ${sharedHolder},
             expires_at = ${Number.MAX_SAFE_INTEGER}::bigint, high_water = greatest(high_water, 1)
           FROM free WHERE machine = free RETURNING machine
@@ -110,13 +107,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     leaseMillis: number,
     aheadMillis: number
   ): Stored<MachineLease | undefined> => {
-    // A part also stays above its machine's high water.
-    const take = (first: number, last: number) =>
+    // A part also stays above its machine's high water. That of an account machine rises in a rejoin.
+    const take = (rows: Block, waitMillis: number) =>
       Effect.map(
         sql<Row>`
-          WITH ${free(first, last)}, above AS (
+          WITH ${free(rows, waitMillis)}, above AS (
             SELECT max(high_water) AS water FROM free, machine_leases
             WHERE machine IN (free, CASE WHEN free >= ${machines} THEN (free - ${machines}::int) / ${parts}::int END)
+              OR machine IN (SELECT account_machines())
           ), level_saved AS (
             INSERT INTO lease_levels SELECT free, ${holder}, ${FeatureLevels.current}::smallint FROM free
             ON CONFLICT (machine) DO UPDATE SET holder = excluded.holder, level = excluded.level
@@ -127,14 +125,25 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           FROM free, above, ${clock} WHERE machine = free RETURNING ${returning}`,
         ([row]) => leaseOf(row)
       )
-    const takePart: Sql<MachineLease | undefined> = Effect.gen(function*() {
-      const lease = yield* take(firstPartOf(block.first), firstPartOf(block.last + 1) - 1)
-      return lease === undefined && (yield* share(block)) ? yield* takePart : lease
+    const takeWithin = Effect.fnUntraced(function*({ shared, whole }: MachineRanges.Ranges, waitMillis: number) {
+      const lease = whole && (yield* take(whole, waitMillis))
+      if (lease !== undefined || shared === undefined) return lease
+      const rows = { first: firstPartOf(shared.first), last: firstPartOf(shared.last + 1) - 1 }
+      for (;;) {
+        const part = yield* take(rows, waitMillis)
+        if (part !== undefined || !(yield* share(shared, waitMillis))) return part
+      }
+    })
+    const takeAny = Effect.gen(function*() {
+      const ranges = yield* MachineRanges.settle(sql, block)
+      // A wrong clock leaves high waters far ahead. They would take the ids along, so those rows come last.
+      const lease = (yield* takeWithin(ranges, leaseMillis)) ?? (yield* takeWithin(ranges, Number.MAX_SAFE_INTEGER))
+      return lease && { ...lease, accountMachines: ranges.accounts }
     })
     return sql`INSERT INTO machine_leases (machine) SELECT generate_series(${block.first}::int, ${block.last}::int)
         ON CONFLICT DO NOTHING`.pipe(
       Effect.andThen(ClockWatch.observe(sql)),
-      Effect.andThen(block.isShared === true ? takePart : take(block.first, block.last)),
+      Effect.andThen(sql.withTransaction(takeAny)),
       (effect) => operation("LeaseStore.acquire", effect)
     )
   }

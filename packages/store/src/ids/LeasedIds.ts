@@ -15,9 +15,10 @@ import * as Outages from "@rookery/observe/Outages"
 import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"
-import { IdSource, idsPerCallMax, IdsUnavailable } from "./IdSource.ts"
+import { type AccountMachines, IdSource, IdsUnavailable, minting, noAccountMachines } from "./IdSource.ts"
 import * as LeaseClock from "./LeaseClock.ts"
-import { type Block, LeaseStore, type MachineLease } from "./LeaseStore.ts"
+import { LeaseStore, type MachineLease } from "./LeaseStore.ts"
+import type { Block } from "./MachineRanges.ts"
 
 /** All times in milliseconds. */
 export interface LeasedIdsOptions {
@@ -57,6 +58,8 @@ const idleLeaseShare = 0.4
 interface State {
   readonly generator: IdGenerator.IdGenerator
   readonly clock: LeaseClock.LeaseClock
+  /** Those of the last lease. */
+  accountMachines: AccountMachines
   readonly renewalRequested: Latch.Latch
   /** Completes when the current or next attempt to acquire or renew the lease ends. */
   round: Deferred.Deferred<void>
@@ -85,7 +88,10 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
         const askedAt = state.clock.read()
         const lease = yield* Effect.timeout(call, options.callMillisMax)
         if (lease === undefined) return false
-        IdGenerator.grant(state.generator, LeaseClock.synchronize(state.clock, askedAt, lease))
+        const numbers = lease.accountMachines ?? state.accountMachines.numbers
+        state.accountMachines = { numbers, takeAccounts: lease.takesAccounts }
+        const granted = LeaseClock.synchronize(state.clock, askedAt, lease)
+        IdGenerator.grant(state.generator, { ...granted, accountMachines: numbers })
         state.failure = undefined
         return true
       })
@@ -156,36 +162,29 @@ const unavailable = (state: State) =>
     return Effect.fail(new IdsUnavailable({ reason: state.failure ?? "leaseUnproven" }))
   })
 
-/** Adds ids until there are `count`. Returns the reason if the generator must stop earlier. */
-const fill = (state: State, ids: Array<bigint>, count: number): IdGenerator.Refusal | undefined => {
-  while (ids.length < count) {
-    const id = IdGenerator.next(state.generator, LeaseClock.now(state.clock))
-    if (typeof id !== "bigint") return id
-    ids.push(id)
-  }
-  return undefined
-}
-
 const makeMinting = (options: LeasedIdsOptions, state: State) => {
-  const fillWithRetries = (ids: Array<bigint>, count: number): Effect.Effect<Array<bigint>> =>
+  const now = (): number => LeaseClock.now(state.clock)
+
+  const fillWithRetries = (batch: IdGenerator.Batch): Effect.Effect<Array<bigint>> =>
     Effect.suspend(() => {
-      const refusal = fill(state, ids, count)
-      if (refusal === undefined) return Effect.succeed(ids)
+      const refusal = IdGenerator.fill(state.generator, batch, now)
+      if (refusal === undefined) return Effect.succeed(batch.ids)
       const pause = refusal._tag === "Wait" ? Effect.sleep(refusal.millis) : awaitRound(state)
-      return Effect.andThen(pause, fillWithRetries(ids, count))
+      return Effect.andThen(pause, fillWithRetries(batch))
     })
 
-  const mintMany = (count: number) =>
+  const mintOn = (machines: ReadonlyArray<IdGenerator.Wanted>) =>
     Effect.suspend(() => {
-      if (count > idsPerCallMax) return Effect.die(new RangeError(`${count} ids at once`))
       if (state.roundsWithoutId > idleRounds) state.renewalRequested.openUnsafe()
       state.roundsWithoutId = 0
-      const ids: Array<bigint> = []
-      if (fill(state, ids, count) === undefined) return Effect.succeed(ids)
+      const batch = IdGenerator.batchOf(state.generator, machines)
+      const refusal = IdGenerator.fill(state.generator, batch, now)
+      if (refusal === undefined) return Effect.succeed(batch.ids)
       // The renewals go on in the background.
-      if (Outages.breakers.Postgres.isOpen()) return unavailable(state)
-      return Effect.timeoutOrElse(fillWithRetries(ids, count), {
-        duration: options.mintMillisMax,
+      if (refusal._tag !== "Wait" && Outages.breakers.Postgres.isOpen()) return unavailable(state)
+      return Effect.timeoutOrElse(fillWithRetries(batch), {
+        // An account machine may allow only 16 ids in a millisecond, and a busy process wakes up late.
+        duration: options.mintMillisMax + Math.floor(machines.length / 4),
         orElse: () => unavailable(state)
       })
     })
@@ -194,7 +193,7 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
       ? 0
       : Math.round(IdGenerator.leadAt(state.generator.lease, LeaseClock.now(state.clock)))
   const timeMillis = (): number => Math.floor(LeaseClock.now(state.clock)) + leadMillis()
-  return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany, leadMillis, timeMillis }
+  return { ...minting(mintOn, () => state.accountMachines), leadMillis, timeMillis }
 }
 
 const make = (
@@ -206,6 +205,7 @@ const make = (
     const state: State = {
       generator: IdGenerator.make(),
       clock,
+      accountMachines: noAccountMachines,
       renewalRequested,
       round: Deferred.makeUnsafe(),
       roundsWithoutId: 0,

@@ -1,34 +1,26 @@
 /** Mints ids with a fixed machine id. For tests and tools that run alone. */
 import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
 import { Clock, Effect, Layer } from "effect"
-import { IdSource, idsPerCallMax } from "./IdSource.ts"
+import { IdSource, minting } from "./IdSource.ts"
 
-const lease = (machine: number): IdGenerator.Lease => ({
-  machine,
-  startAbove: 0,
-  highWater: Number.POSITIVE_INFINITY,
-  expiresAt: Number.POSITIVE_INFINITY
-})
+const make = (machine: number, accountMachines: ReadonlyArray<number>) =>
+  Effect.map(Clock.Clock, (clock) => {
+    const generator = IdGenerator.make()
+    IdGenerator.grant(generator, { machine, accountMachines, startAbove: 0, highWater: Infinity, expiresAt: Infinity })
 
-const make = (machine: number) =>
-  Effect.gen(function*() {
-    const clock = yield* Clock.Clock
-    const mint = IdGenerator.make()
-    IdGenerator.grant(mint, lease(machine))
-
-    const one: Effect.Effect<bigint> = Effect.suspend(() => {
-      const id = IdGenerator.next(mint, clock.currentTimeMillisUnsafe())
-      if (typeof id === "bigint") return Effect.succeed(id)
-      return id._tag === "Wait"
-        ? Effect.andThen(Effect.sleep(id.millis), one)
+    const fill = (batch: IdGenerator.Batch): Effect.Effect<Array<bigint>> => {
+      const refusal = IdGenerator.fill(generator, batch, () => clock.currentTimeMillisUnsafe())
+      if (refusal === undefined) return Effect.succeed(batch.ids)
+      return refusal._tag === "Wait"
+        ? Effect.flatMap(Effect.sleep(refusal.millis), () => fill(batch))
         : Effect.die(new Error("the time is too late for an id"))
-    })
-    const mintMany = (count: number) =>
-      count <= idsPerCallMax
-        ? Effect.forEach(Array.from({ length: count }), () => one)
-        : Effect.die(new RangeError(`${count} ids at once`))
-    return { mint: one, mintMany }
+    }
+    return minting(
+      (machines) => Effect.suspend(() => fill(IdGenerator.batchOf(generator, machines))),
+      () => ({ numbers: accountMachines, takeAccounts: true })
+    )
   })
 
 /** Uses the wall time of Effect's clock, so a test clock controls the ids. */
-export const layer = (machine = 0): Layer.Layer<IdSource> => Layer.effect(IdSource, make(machine))
+export const layer = (machine = 0, accountMachines: ReadonlyArray<number> = []): Layer.Layer<IdSource> =>
+  Layer.effect(IdSource, make(machine, accountMachines))

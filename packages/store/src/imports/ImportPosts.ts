@@ -19,7 +19,7 @@ import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
 import { columnsOf } from "../posts/PublishRows.ts"
 import * as SearchRows from "../search/SearchRows.ts"
 import * as ImportPictures from "./ImportPictures.ts"
-import { freeIds, type ImportingApp, namesOfApp } from "./ImportWrites.ts"
+import { freeIds, type ImportingApp, namesOfApp, type Propose } from "./ImportWrites.ts"
 
 export interface EarlierPost {
   readonly externalId: string
@@ -203,7 +203,7 @@ export interface Written {
 export const write = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
   app: ImportingApp,
-  propose: (millis: number) => bigint,
+  propose: Propose,
   posts: ReadonlyArray<EarlierPost>
 ) {
   // Publishing takes the same locks first, so these authors cannot use a key meanwhile.
@@ -215,7 +215,7 @@ export const write = Effect.fnUntraced(function*(
   const earlier = posts.flatMap((post) => known.get(post)?.id ?? [])
   if (fresh.length === 0) return { ids: earlier, count: 0 } satisfies Written
 
-  const ids = (yield* freeIds(sql, propose, fresh.map(({ at }) => at))).map((id) => PostId.make(id))
+  const ids = (yield* freeIds(sql, propose, fresh.map(({ at, author }) => [at, author]))).map((id) => PostId.make(id))
   const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
   const rows = fresh.map((post, i): Row => {
     const [id, { author, externalId }] = [ids[i]!, post]

@@ -8,7 +8,7 @@ import { isFollowersOnly } from "../posts/AudienceSql.ts"
 import { mayRepost } from "../posts/PublishRows.ts"
 import type { Act } from "./ImportLikes.ts"
 import { countPosts } from "./ImportPosts.ts"
-import { freeIds, type Limited } from "./ImportWrites.ts"
+import { freeIds, type Limited, type Propose } from "./ImportWrites.ts"
 import { isUndone } from "./Undos.ts"
 
 export interface EarlierRepost extends Act {
@@ -23,7 +23,7 @@ export interface EarlierRepost extends Act {
  */
 export const write = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
-  propose: (millis: number) => bigint,
+  propose: Propose,
   given: ReadonlyArray<EarlierRepost>
 ) {
   const reposts = Array.dedupeWith(given, (one, other) => one.account === other.account && one.post === other.post)
@@ -31,7 +31,7 @@ export const write = Effect.fnUntraced(function*(
   // Publishing takes the same locks in the same order: authors, then posts.
   yield* sql`SELECT FROM authors WHERE account = ANY(${accounts}) ORDER BY account FOR UPDATE`
   const times = reposts.map(({ at, post }) => Math.max(at, PastIds.millisOf(post)))
-  const ids = yield* freeIds(sql, propose, times)
+  const ids = yield* freeIds(sql, propose, reposts.map(({ account }, i) => [times[i]!, account]))
   const [written] = yield* sql<Limited>`
     WITH candidate AS MATERIALIZED (
       SELECT c.id, c.author, c.post, c.at, a.no, ${sql.literal(mayRepost)} AS is_allowed,

@@ -1,13 +1,15 @@
 /** Writes the batches of an app's import to this database. Each is one transaction, and skips what the app has already. */
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { randomInt } from "node:crypto"
 import * as AppAccounts from "../apps/AppAccounts.ts"
 import * as CacheChanges from "../cache/CacheChanges.ts"
-import type { Sql } from "../db/Statement.ts"
+import { int4s, type Sql } from "../db/Statement.ts"
 import * as BulkImport from "../graph/BulkImport.ts"
+import { type AccountMachines, machineForNewAccount, machineOfAccount } from "../ids/IdSource.ts"
 import type { StoreError } from "../StoreError.ts"
 import { withoutWebhooks } from "../webhooks/Silence.ts"
 import * as ImportHiding from "./ImportHiding.ts"
@@ -56,10 +58,16 @@ export interface Site<E> {
 
 type Creation<E> = Write<ReadonlyArray<BulkImport.ImportedAccount>, E>
 
+/** The machine numbers of this process, and of this datacenter's accounts. */
+export interface Machines {
+  readonly machine: number
+  readonly accountMachines: AccountMachines
+}
+
 export interface Needs<E> {
   readonly app: ImportWrites.ImportingApp
-  /** A machine number of this datacenter, for which `formerOwner` finds none. */
-  readonly machine: number
+  /** `formerOwner` must find none for them. */
+  readonly machines: Machines
   readonly shardOf: (id: string) => number
   /** `around` adds writes to the transaction that creates the accounts. */
   readonly createAccounts: (
@@ -70,20 +78,25 @@ export interface Needs<E> {
   readonly uploads: ImportPictures.Uploads<E | StoreError>
 }
 
-/** Imported ids have past times. Returns the name of the other datacenter that had this machine number then. */
-export const formerOwner = (sql: SqlClient.SqlClient, machine: number): Sql<string | undefined> =>
+/** Imported ids have past times. Returns the name of the other datacenter that had one of the numbers then. */
+export const formerOwner = (sql: SqlClient.SqlClient, { accountMachines, machine }: Machines): Sql<string | undefined> =>
   Effect.map(
-    sql<
-      { name: string }
-    >`SELECT name FROM gossip_datacenters WHERE NOT own AND number = home_of(id_at(0, ${machine}::int))`,
+    sql<{ name: string }>`
+      SELECT name FROM gossip_datacenters WHERE NOT own
+        AND number IN (SELECT home_of(id_at(0, m)) FROM unnest(${int4s([machine, ...accountMachines.numbers])}) m)`,
     ([other]) => other?.name
   )
 
 export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> => {
-  const { app, createAccounts, machine, namesTaken, shardOf, uploads } = needs
-  // Servers begin at sequence 0, and other imports at other numbers, so few of the proposed ids are taken.
+  const { app, createAccounts, machines: { accountMachines, machine }, namesTaken, shardOf, uploads } = needs
+  // Servers use few sequences of a millisecond, and other imports begin elsewhere, so few of the proposed ids are taken.
   const first = randomInt(1_024, 3_072)
-  const [propose, proposeUnordered] = [PastIds.make(machine, first), PastIds.makeUnordered(machine, first)]
+  const onMachineOf = (past: (millis: number) => bigint): ImportWrites.Propose => (millis, account) => {
+    const wanted = account === undefined ? machineForNewAccount(accountMachines) : machineOfAccount(accountMachines, account)
+    return Snowflake.withMachine(past(millis), wanted ?? machine)
+  }
+  const propose = onMachineOf(PastIds.make(machine, first))
+  const proposeUnordered = onMachineOf(PastIds.makeUnordered(machine, first))
 
   /** Runs writes in a transaction, together with the progress that servers watch. */
   const commit = <A>(writes: Write<A, never>, countOf: (written: A) => number) => {
@@ -100,7 +113,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       const known = yield* AppAccounts.make(sql).accountsOf(app.id, people.map(({ externalId }) => externalId))
       const fresh = people.filter(({ externalId }) => !known.has(externalId))
       if (fresh.length === 0) return 0
-      const ids = yield* ImportWrites.freeIds(sql, proposeUnordered, fresh.map(({ at }) => at))
+      const ids = yield* ImportWrites.freeIds(sql, proposeUnordered, fresh.map(({ at }) => [at, undefined]))
       const accounts = fresh.map((person, i) => {
         const id = AccountId.make(ids[i]!)
         return { ...person, id, account: id, shard: shardOf(`${id}`) }

@@ -42,17 +42,20 @@ export interface FeedFollow {
   readonly tag: string
 }
 
-/** Returns an id for each time that no account or post has, or had. `propose` is from `PastIds.make`. */
+/** Proposes an id of that time (PastIds.ts) for a post of the account. Without an account, the id is for a new one. */
+export type Propose = (millis: number, account: AccountId | undefined) => bigint
+
+/** Returns an id for each time that no account or post has, or had. */
 export const freeIds = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
-  propose: (millis: number) => bigint,
-  times: ReadonlyArray<number>
+  propose: Propose,
+  wanted: ReadonlyArray<readonly [millis: number, account: AccountId | undefined]>
 ): Effect.fn.Return<ReadonlyArray<bigint>, SqlError.SqlError> {
   const ids: Array<bigint> = []
   const seen = new Set<bigint>()
-  for (let open = [...times.keys()]; open.length > 0;) {
+  for (let open = [...wanted.keys()]; open.length > 0;) {
     for (const i of open) {
-      do ids[i] = propose(times[i]!)
+      do ids[i] = propose(...wanted[i]!)
       while (seen.has(ids[i]))
       seen.add(ids[i])
     }

@@ -1,6 +1,6 @@
 /** Creates the accounts of apps. They have no password and no address, and the rules for sign-up do not apply. */
 import * as Usernames from "@rookery/domain/accounts/Usernames"
-import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { displayNameMax } from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { App, AppStore } from "@rookery/store/apps/AppStore"
@@ -94,7 +94,7 @@ export const make = (deps: Needs): { readonly exactly: Create; readonly withAnyN
   /** Returns undefined if somebody else has the name. */
   const attempt = Effect.fnUntraced(
     function*(app: App, externalId: string, username: string, displayName: string, custom?: string) {
-      const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
+      const id = yield* Effect.mapError(deps.ids.mintAccount, () => unavailable())
       const created = yield* makeAccount(deps, {
         id,
         shard: deps.directory.shardOf(String(id)),

@@ -143,7 +143,7 @@ const allow = (deps: Needs, words: Words, authRequest: AuthRequest, account: Acc
   Effect.gen(function*() {
     const { app, challenge, redirectUri, scopes, state } = authRequest
     yield* BackendOnly.checkLogIn(deps, account)
-    const code = Secrets.mint(deps.settings.secretPrefix)
+    const code = Secrets.mintFor(account, deps.settings.secretPrefix)
     yield* deps.oauth.createCode({
       codeHash: Secrets.digest(code),
       appId: app.id,

@@ -70,7 +70,7 @@ export const giveToken = (
   device?: string
 ) =>
   Effect.gen(function*() {
-    const token = Secrets.mint(deps.settings.secretPrefix)
+    const token = Secrets.mintFor(account, deps.settings.secretPrefix)
     const createdAt = yield* Clock.currentTimeMillis
     yield* deps.oauth.createToken({ tokenHash: Secrets.digest(token), appId, account, scopes, createdAt, device })
     return tokenEntity(token, scopes, createdAt)
@@ -99,7 +99,7 @@ const byCode = (deps: Needs, app: OAuthApp, input: TokenInput, request: Request)
   Effect.gen(function*() {
     const { code, code_verifier: verifier, redirect_uri: redirectUri } = input
     if (!code) return yield* Effect.fail(oauthError(400, "invalid_request", "Missing required parameter: code."))
-    const token = Secrets.mint(deps.settings.secretPrefix)
+    const token = Secrets.mintLike(code, deps.settings.secretPrefix)
     const createdAt = yield* Clock.currentTimeMillis
     const redeemed = yield* deps.oauth.redeem({
       codeHash: Secrets.digest(code),

@@ -53,7 +53,7 @@ export const make = ({ attachments, mediaUpload, objects, settings }: Needs): Fi
     facts: Omit<Media.File, "key">,
     description: string | null
   ) {
-    const id = yield* mediaUpload.newId
+    const id = yield* mediaUpload.newId(account)
     const picture = Placeholder.pictureAt(newStem(id))
     // A CDN serves the placeholder, whose key must not lead to the file's.
     const key = Media.keyOf(newStem(id), "original", "bin")

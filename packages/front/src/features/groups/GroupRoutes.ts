@@ -3,7 +3,7 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Usernames from "@rookery/domain/accounts/Usernames"
 import type { Change } from "@rookery/domain/groups/Commands"
 import * as Groups from "@rookery/domain/groups/Groups"
-import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import type { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect, Schema, Struct } from "effect"
@@ -131,7 +131,7 @@ const create = (deps: Needs) => {
       const change = yield* changeOf(deps, input)
       const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change
       const { discoverable = joining !== "invitation", posting = "members" } = change
-      const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
+      const id = yield* Effect.mapError(deps.ids.mintAccount, () => unavailable())
       const made = yield* makeAccount(deps, {
         id,
         shard: deps.directory.shardOf(String(id)),

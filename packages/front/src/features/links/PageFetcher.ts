@@ -71,7 +71,7 @@ export const make = ({ attachments, links, mediaUpload, objects, settings }: Nee
     const picture = yield* firstUsable(pictures)
     if (picture === undefined) return undefined
     const { blurhash, bytes, description, size } = picture
-    const id = yield* mediaUpload.newId
+    const id = yield* mediaUpload.newId(null)
     const key = Media.keyOf(newStem(id), "small", "webp")
     yield* links.reservePicture(id, key)
     const failure = yield* Effect.match(objects.put(key, bytes), {

@@ -99,7 +99,7 @@ export const hasCsrfToken = (browser: BrowserSession, request: Request): boolean
  */
 export const createLogin = (deps: Needs, account: AccountId, place?: string): Effect.Effect<string, StoreError> =>
   Effect.gen(function*() {
-    const secret = Secrets.mint(deps.settings.secretPrefix)
+    const secret = Secrets.mintFor(account, deps.settings.secretPrefix)
     const now = yield* Clock.currentTimeMillis
     yield* deps.oauth.createLogin(Secrets.digest(secret), account, now + deps.settings.limits.browserLoginMillis)
     if (place !== undefined) yield* deps.oauth.rememberPlaces(account, [place])

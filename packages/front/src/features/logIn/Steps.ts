@@ -78,7 +78,7 @@ export const save = (
   pending: Pending
 ): Effect.Effect<string, StoreError> =>
   Effect.suspend(() => {
-    const key = Secrets.mint(settings.secretPrefix)
+    const key = Secrets.mintFor(pending.account, settings.secretPrefix)
     return Effect.as(oauth.savePending(Secrets.digest(key), pending), key)
   })
 

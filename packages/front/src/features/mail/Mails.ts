@@ -73,9 +73,11 @@ const toAccount = (link: (deps: Needs, account: AccountId) => Link): Writer => (
 const toRecipient = (link: (deps: Needs, mail: DueMail) => Link): Writer => (deps, mail) =>
   filled(deps, mail, mail.recipient ?? "", mail.login, link(deps, mail))
 
-const confirmationLink = ({ settings, signUps }: Needs, { login, recipient }: DueMail): Link =>
+const confirmationLink = ({ accounts, settings, signUps }: Needs, { login, recipient }: DueMail): Link =>
   Effect.gen(function*() {
-    const secret = Secrets.mint(settings.secretPrefix)
+    const account = yield* accounts.credentials(login)
+    if (account === undefined) return undefined
+    const secret = Secrets.mintFor(account.id, settings.secretPrefix)
     const isWanted = yield* signUps.addresses.createLinkKey(Secrets.digest(secret), login, recipient ?? "")
     return isWanted ? `${settings.publicUrl}${confirmPath}?key=${secret}` : undefined
   })

@@ -30,7 +30,8 @@ export interface PreparedPicture {
 }
 
 export interface MediaUpload {
-  readonly newId: Effect.Effect<MediaId, ApiError>
+  /** The picture of a link's preview has no account. */
+  readonly newId: (account: AccountId | null) => Effect.Effect<MediaId, ApiError>
   /** Encodes a picture for the attachment `id`. A refusal names the `field`. */
   readonly prepare: (
     account: AccountId,
@@ -126,7 +127,11 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
       }
     )
 
-  const newId = Effect.mapBoth(ids.mint, { onSuccess: (id) => id as MediaId, onFailure: () => unavailable() })
+  const newId: MediaUpload["newId"] = (account) =>
+    Effect.mapBoth(account === null ? ids.mintMany(1) : ids.mintFor([account]), {
+      onSuccess: ([id]) => id as MediaId,
+      onFailure: () => unavailable()
+    })
 
   const prepare = (account: AccountId, id: MediaId, file: Uint8Array, field?: string, clips?: string) =>
     Effect.map(work(account, Picture.prepare(file, limits.picturePixelsMax), field, clips), (prepared) => {
@@ -163,7 +168,7 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
 
   const storePicture: MediaUpload["storePicture"] = Effect.fnUntraced(function*(account, which, file, part) {
     const { animated, still } = yield* work(account, Picture.crop(file, limits.picturePixelsMax, which, part))
-    const id = yield* newId
+    const id = yield* newId(account)
     const stem = newStem(id)
     const [stillKey, animatedKey] = [Media.keyOf(stem, which, "webp"), Media.keyOf(stem, "original", "webp")]
     const files = new Map(animated === undefined ? [] : [[animatedKey, animated]]).set(stillKey, still)
@@ -177,7 +182,7 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
     reserveAnd,
     add: (account, file, about, clips) =>
       Effect.gen(function*() {
-        const id = yield* newId
+        const id = yield* newId(account)
         const { files, picture } = yield* prepare(account, id, file, "File", clips)
         const media: Media.Media = { id, ...picture, ...about }
         yield* store({ id, account, purpose: "post", media }, files)

@@ -2,7 +2,7 @@
  * Creates an account in the cell that should own it (docs/operations/cells.md): `newAccountId`, then `createAccount`,
  * then `welcome` for its first secret. Without a site, all of that happens in this datacenter.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
@@ -31,7 +31,7 @@ export const isHere = ({ registry }: Linked, account: AccountId): boolean => reg
 
 /** Returns an id for an account of this datacenter. */
 export const ownAccountId = ({ ids }: Minting): Call<AccountId> =>
-  Effect.mapBoth(ids.mint, { onFailure: () => unavailable(), onSuccess: (id) => AccountId.make(id) })
+  Effect.mapError(ids.mintAccount, () => unavailable())
 
 export const noOpenCell = unavailable("No cell of this site takes new accounts at the moment", 30)
 

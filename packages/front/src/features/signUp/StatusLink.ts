@@ -20,7 +20,7 @@ export interface Needs {
 /** Returns a path with its query. */
 export const make = ({ joining, settings }: Needs, account: AccountId): Effect.Effect<string, StoreError> =>
   Effect.suspend(() => {
-    const secret = Secrets.mint(settings.secretPrefix)
+    const secret = Secrets.mintFor(account, settings.secretPrefix)
     return Effect.as(joining.store.addresses.createStatusKey(Secrets.digest(secret), account), `${path}?key=${secret}`)
   })
 

@@ -59,7 +59,7 @@ export const makeLinks = (deps: Pick<Needs, "accounts" | "oauth" | "rateLimits" 
     yield* remainingAccount(deps, account)
     const usage = yield* links.take(String(account))
     if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
-    const secret = Secrets.mint(deps.settings.secretPrefix)
+    const secret = Secrets.mintFor(account, deps.settings.secretPrefix)
     const expiresAt = (yield* Clock.currentTimeMillis) + linkMillis
     yield* deps.oauth.createKey({ keyHash: Secrets.digest(secret), account, purpose: "archive", expiresAt })
     return { path: downloadPath.replace(":key", secret), expiresAt }

@@ -103,7 +103,7 @@ export const make = (needs: Needs, bytesMax: number): ClipUpload => {
         "NotAClip",
         ({ message }) => Effect.fail(withCode(invalid(`Validation failed: File: ${message}`), "unusable_file"))
       )
-      const id = yield* mediaUpload.newId
+      const id = yield* mediaUpload.newId(account)
       const { files, picture } = yield* thumbnail === undefined
         ? mediaUpload.prepare(account, id, frame ?? PlainPreview.of(facts.frames))
         : mediaUpload.prepare(account, id, thumbnail, "Thumbnail")

@@ -17,7 +17,7 @@ export const make = (
   account: AccountId
 ): Effect.Effect<string, StoreError> =>
   Effect.flatMap(Clock.currentTimeMillis, (now) => {
-    const secret = Secrets.mint(settings.secretPrefix)
+    const secret = Secrets.mintFor(account, settings.secretPrefix)
     const key = {
       keyHash: Secrets.digest(secret),
       account,
