@@ -72,11 +72,12 @@ it.live(
       yield* Effect.forEach([a, b], (cell) => Effect.andThen(cell.startNats, startOne(cell.env.DATA_DIR, cell.env)))
       yield* inA("UPDATE gossip_datacenters SET takes_accounts = false WHERE own")
       const bob = yield* soon("bob signs up with the old app", createAccount(b.frontsUrl, "bob", oldApp), 90)
-      assert.strictEqual(Snowflake.machineOf(BigInt(bob.id)), 16)
+      assert.approximately(Snowflake.machineOf(BigInt(bob.id)), 25.5, 5.5, "the accounts of b have 20 to 31")
       const annAtB = at({ ...ann, frontsUrl: b.frontsUrl })
       yield* soon("bob follows", at(bob).follow(ann.id))
       yield* soon("ann follows", annAtB.follow(bob.id))
       const fresh = yield* at(bob).post("From after")
+      assert.strictEqual(Snowflake.machineOf(BigInt(fresh.id)), Snowflake.machineOf(BigInt(bob.id)))
       for (const reader of [annAtB, at(bob)]) {
         const hasBoth = (posts) => [old, fresh].every((one) => posts.some(({ content }) => content === one.content))
         yield* until("both posts are at home", reader.home, hasBoth)

@@ -82,6 +82,30 @@ it.live("a topology that gives away a used number is refused, and changes nothin
     })
   ))
 
+it.live("a server keeps its account machines beside a second cell, or the ids that it has made with them", () =>
+  onServer(
+    1,
+    Effect.fnUntraced(function*(sql) {
+      const process = LeasedIds.layer({ ...LeasedIds.defaults, block: all, process: "test" })
+      const ofProcess = (use) => Effect.provide(Effect.flatMap(IdSource, use), process, { local: true })
+      const account = yield* ofProcess((ids) => ids.mintAccount)
+      assert.match(yield* MachineNumbers.problemOf(cells()), /gives away machine numbers from 16 to 79/)
+      const numbers = yield* FirstCell.numbersFor(yield* FirstCell.readUsage, 16)
+      assert.deepStrictEqual(numbers, { machines: { first: 0, last: 79 } })
+
+      const until = (millis: number) => ({ formerMachines: { ...all, until: new Date(millis).toISOString() } })
+      const made = Snowflake.millisOf(account)
+      assert.match(yield* MachineNumbers.problemOf(cells(until(made - 1))), /from 16 to 79/)
+      const site = cells(until(made))
+      yield* GossipStore.enable(site)
+      const [post] = yield* ofProcess((ids) => ids.mintFor([account]))
+      assert.deepStrictEqual([account, post].map((id) => Datacenters.ownerOf(site, id)), [0, 0])
+      assert.isUndefined(yield* MachineNumbers.problemOf(site))
+      assert.match(yield* MachineNumbers.problemOf(cells()), /gives away/, "the key must stay")
+      assert.isEmpty(yield* sql`SELECT FROM used_machines() WHERE machine > 15 AND used_until > ${BigInt(made)}`)
+    })
+  ))
+
 it.live("a server that has used all numbers keeps their ids, and gives up the numbers", () =>
   onServer(
     1_024,

@@ -63,8 +63,9 @@ const serve = Effect.fnUntraced(function*(settings: FrontSettings, others: Other
   }
 })
 
-const oneServer = Effect.fnUntraced(function*(settings: FrontSettings) {
+const oneServer = Effect.fnUntraced(function*(settings: FrontSettings, accountMachines?: ReadonlyArray<number>) {
   const services = yield* Layer.build(TestCluster.layer({
+    accountMachines,
     databaseUrl: yield* TestCluster.database(inject("postgresUrl")),
     snapshots: SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds: 600 }),
     settings: runner
@@ -112,12 +113,15 @@ const threeCells = Effect.fnUntraced(
 )
 
 /** They run until the scope closes. */
-export const start = Effect.fnUntraced(function*(count: 1 | 3, options: CellOptions = {}) {
+export const start = Effect.fnUntraced(function*(
+  count: 1 | 3,
+  { accountMachines, ...options }: CellOptions & { readonly accountMachines?: ReadonlyArray<number> } = {}
+) {
   const settings = yield* frontSettings
   const skip = yield* Background.holdCacheClock
   const { aroundRounds, run } = Background.holdJobs()
   const { cells, deployment, hasMessagesUnderWay } = yield* Effect.provideService(
-    count === 1 ? oneServer(settings) : threeCells(settings, run, options),
+    count === 1 ? oneServer(settings, accountMachines) : threeCells(settings, run, options),
     Jobs.AroundRounds,
     aroundRounds
   )

@@ -31,6 +31,8 @@ export interface Options {
   /** Makes them the cells of a site, with room for one more: see `addCell`. */
   readonly site?: string
   readonly settings?: Partial<Settings>
+  /** The machine numbers of a datacenter's new accounts. Default: that of its process. */
+  readonly accountMachines?: (datacenter: number) => ReadonlyArray<number>
   /** Milliseconds by which each datacenter's clock is ahead. Default: 0. */
   readonly clocks?: ReadonlyArray<number>
   readonly duplicateShare?: number
@@ -172,8 +174,9 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
       Effect.flatMap((made) => Probes.watch(context = made)),
       Effect.flatMap((made) => Gossip.make(watched = made))
     )
+    const accountMachines = plan.options.accountMachines?.(of.number)
     const cluster = yield* Layer.buildWithMemoMap(
-      TestCluster.layer({ databaseUrl, snapshots, settings, machine, replication }),
+      TestCluster.layer({ databaseUrl, snapshots, settings, machine, accountMachines, replication }),
       Layer.makeMemoMapUnsafe(),
       scope
     )

@@ -85,6 +85,37 @@ describe("IdGenerator", () => {
     assert.isTrue(mintAt(granted(), 0) > 0n)
   })
 
+  const accountMachines = Array.from({ length: 12 }, (_, i) => 36 + i)
+
+  it("gives the leases of 16 machines different sequences on an account machine, whole or in parts", () => {
+    const sequences = Array.from({ length: 16 }, (_, i) => 20 + i).flatMap((machine) =>
+      (machine % 3 === 0 ? [undefined] : Array.from({ length: IdGenerator.parts }, (_, part) => part)).flatMap((part) => {
+        const generator = granted({ machine, part, accountMachines })
+        const batch = IdGenerator.batchOf(generator, Array(300).fill(40))
+        IdGenerator.fill(generator, batch, () => start)
+        return batch.ids.filter((id) => id > 0n).map((id) => Number(id - Snowflake.make(start, 40, 0)))
+      })
+    )
+    assert.deepStrictEqual(sequences.sort((a, b) => a - b), Array.from({ length: 4_096 }, (_, i) => i))
+  })
+
+  it("waits for the next millisecond before it goes to a lower machine, and uses no machine that it lacks", () => {
+    const generator = granted({ accountMachines })
+    assert.strictEqual(Snowflake.machineOf(IdGenerator.next(generator, start, 40)), 40)
+    assert.deepStrictEqual(IdGenerator.next(generator, start, 39), { _tag: "Wait", millis: 1 })
+    assert.strictEqual(Snowflake.machineOf(IdGenerator.next(generator, start + 1, 48)), 7)
+  })
+
+  it("needs two milliseconds for a full commit in a cell", () => {
+    const generator = granted({ part: 3, accountMachines })
+    const wanted = Array.from({ length: 256 }, (_, i) => accountMachines[i * 7 % 12])
+    const batch = IdGenerator.batchOf(generator, wanted)
+    assert.strictEqual(IdGenerator.fill(generator, batch, () => start)?._tag, "Wait")
+    assert.isUndefined(IdGenerator.fill(generator, batch, () => start + 1))
+    assert.deepStrictEqual(batch.ids.map(Snowflake.machineOf), wanted)
+    assert.isTrue(batch.ids.every((id, i) => i < 12 || id > batch.ids[i - 12]))
+  })
+
   /** A random event: the clock jumps, many ids are needed at once, or the lease changes. */
   const Step = Schema.Struct({
     clock: between(-3_000, 3_000),
