@@ -11,9 +11,9 @@ import { syncBuiltinESMExports } from "node:module"
 const withIds = { accounts: "id", posts: "author", media: "account" }
 
 /** The tables of an account that store a hash. A new one is checked as soon as it is in the catalogue. */
-const withHashes = Object.fromEntries(Catalog.tables.flatMap(({ erasure, name, personal = [], technical }) => {
-  const columns = [technical, ...personal.map(({ columns }) => columns)].join(" ")
-  return erasure?.deletedBy !== undefined && /_hash\b/.test(columns) ? [[name, erasure.deletedBy]] : []
+const withHashes = Object.fromEntries(Catalog.entries.flatMap(({ name, owner, personal, technical }) => {
+  const columns = [...technical, ...personal.map(({ column }) => column)]
+  return owner !== undefined && columns.some((column) => column.endsWith("_hash")) ? [[name, owner]] : []
 }))
 
 /** Until the scope closes, collects the secrets that this process hashes, by their hashes. */

@@ -75,7 +75,7 @@ export const minting = (
   }
 }
 
-interface Ids extends Readonly<ReturnType<typeof minting>> {
+export interface Ids extends Readonly<ReturnType<typeof minting>> {
   /** Milliseconds by which new ids are ahead of the clock (clock/IdLead.ts). Without it, they never are. */
   readonly leadMillis?: () => number
   /** The time of new ids. Infinite while it is unknown. Without it, ids have the time of this process. */

@@ -7,8 +7,7 @@ import { SqlClient } from "effect/sql"
 import * as ClockWatch from "../clock/ClockWatch.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { allHereSql } from "../releases/FeatureLevelStore.ts"
-import * as MachineRanges from "./MachineRanges.ts"
-import { type Block, sharedHolder } from "./MachineRanges.ts"
+import { type Block, type Ranges, settleRanges, sharedHolder } from "./MachineRanges.ts"
 
 /** All times are milliseconds since 1970 by the database's clock. */
 export interface MachineLease {
@@ -125,7 +124,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           FROM free, above, ${clock} WHERE machine = free RETURNING ${returning}`,
         ([row]) => leaseOf(row)
       )
-    const takeWithin = Effect.fnUntraced(function*({ shared, whole }: MachineRanges.Ranges, waitMillis: number) {
+    const takeWithin = Effect.fnUntraced(function*({ shared, whole }: Ranges, waitMillis: number) {
       const lease = whole && (yield* take(whole, waitMillis))
       if (lease !== undefined || shared === undefined) return lease
       const rows = { first: firstPartOf(shared.first), last: firstPartOf(shared.last + 1) - 1 }
@@ -135,7 +134,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       }
     })
     const takeAny = Effect.gen(function*() {
-      const ranges = yield* MachineRanges.settle(sql, block)
+      const ranges = yield* settleRanges(sql, block)
       // A wrong clock leaves high waters far ahead. They would take the ids along, so those rows come last.
       const lease = (yield* takeWithin(ranges, leaseMillis)) ?? (yield* takeWithin(ranges, Number.MAX_SAFE_INTEGER))
       return lease && { ...lease, accountMachines: ranges.accounts }

@@ -51,7 +51,7 @@ const reserve = (sql: SqlClient.SqlClient, block: Block) => sql`
     AND machine BETWEEN first AND least(last, first + ${accountMachinesMax - 1}::int)`
 
 /** Reserves the account machines if there are none yet. Call it in the transaction that takes a lease. */
-export const settle = Effect.fnUntraced(function*(
+export const settleRanges = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
   block: Block
 ): Effect.fn.Return<Ranges, SqlError.SqlError> {
