@@ -22,7 +22,9 @@ for (const isShared of [false, true]) {
         assert.isFalse(ours.takesAccounts)
 
         const held = [before]
-        for (let lease; (lease = yield* oldLeases.acquire(block, `old/${held.length}`, 60_000, 2_000));) held.push(lease)
+        for (let lease; (lease = yield* oldLeases.acquire(block, `old/${held.length}`, 60_000, 2_000));) {
+          held.push(lease)
+        }
         assert.lengthOf(held, isShared ? 63 : 3)
         assert.isEmpty(held.filter(({ machine }) => machine >= 20))
 
@@ -32,7 +34,10 @@ for (const isShared of [false, true]) {
 }
 
 it("the previous release takes an account's secret for what it is, and its own secrets name no machine", () => {
-  const [oldSecrets, keys] = [old("@rookery/front/features/auth/Secrets"), old("@rookery/front/features/apps/KeyFormat")]
+  const [oldSecrets, keys] = [
+    old("@rookery/front/features/auth/Secrets"),
+    old("@rookery/front/features/apps/KeyFormat")
+  ]
   const topology = { datacenters: { names: Array.from({ length: 64 }), own: 5 } }
   for (let machine = 0; machine <= Snowflake.machineMax; machine++) {
     for (const [prefix, cell] of [["", 0], ["63.", 63]]) {

@@ -21,7 +21,8 @@ export const make = (): Past => {
     time === undefined ? id : Snowflake.make(last = Math.max(time, last + 1), Snowflake.machineOf(id), 0)
   return {
     goTo: (millis) => void (time = millis === undefined ? undefined : Math.floor(millis)),
-    ids: (real) => minting((machines) => Effect.map(real.mintOn(machines), (ids) => ids.map(moved)), real.accountMachines)
+    ids: (real) =>
+      minting((machines) => Effect.map(real.mintOn(machines), (ids) => ids.map(moved)), real.accountMachines)
   }
 }
 

@@ -40,6 +40,14 @@ const statements = [
   `DROP FUNCTION IF EXISTS end_group_event(bigint,integer,bigint)`,
   `DROP FUNCTION IF EXISTS crowd_allowance(bigint,boolean)`,
   `DROP FUNCTION IF EXISTS cached_hearer_changed()`,
+  `CREATE OR REPLACE FUNCTION account_machines()
+ RETURNS SETOF integer
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT m.machine::integer FROM machine_leases m WHERE m.holder = 'shared'
+    AND NOT EXISTS (SELECT FROM machine_leases part WHERE part.machine = 1024 + m.machine * 16 OFFSET 0)
+$function$`,
   `CREATE OR REPLACE FUNCTION app_account_erased()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -912,6 +920,22 @@ BEGIN
     OR EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = of_group AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $function$`,
+  `CREATE OR REPLACE FUNCTION used_machines()
+ RETURNS TABLE(machine integer, used_until bigint)
+ LANGUAGE sql
+ STABLE
+AS $function$
+  WITH leased (machine, until) AS (
+    SELECT CASE WHEN machine < 1024 THEN machine ELSE (machine - 1024) / 16 END,
+      greatest(high_water, CASE WHEN holder <> 'shared' AND expires_at > millis_of(now()) THEN expires_at END)
+    FROM machine_leases WHERE high_water > 1
+  )
+  SELECT machine, max(until) FROM (
+    TABLE leased UNION ALL
+    SELECT a, least(l.until, (SELECT f.until FROM former_machines f WHERE a BETWEEN f.first AND f.last AND is_remote(id_at(l.until, a))))
+    FROM account_machines() a, (SELECT max(until) AS until FROM leased HAVING count(*) > 0) l
+  ) used GROUP BY 1
+$function$`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account', 'target')`,

@@ -78,7 +78,7 @@ export interface Options<E> {
   /** The machine number in new ids; 0 by default. */
   readonly machine?: number
   /** The machine numbers of new accounts. By default, they get `machine`. */
-  readonly accountMachines?: ReadonlyArray<number>
+  readonly accountMachines?: ReadonlyArray<number> | undefined
   /** For tests with several datacenters. */
   readonly replication?: Effect.Effect<Replication.Replication, E, ReplicationServices>
 }

@@ -89,12 +89,14 @@ describe("IdGenerator", () => {
 
   it("gives the leases of 16 machines different sequences on an account machine, whole or in parts", () => {
     const sequences = Array.from({ length: 16 }, (_, i) => 20 + i).flatMap((machine) =>
-      (machine % 3 === 0 ? [undefined] : Array.from({ length: IdGenerator.parts }, (_, part) => part)).flatMap((part) => {
-        const generator = granted({ machine, part, accountMachines })
-        const batch = IdGenerator.batchOf(generator, Array(300).fill(40))
-        IdGenerator.fill(generator, batch, () => start)
-        return batch.ids.filter((id) => id > 0n).map((id) => Number(id - Snowflake.make(start, 40, 0)))
-      })
+      (machine % 3 === 0 ? [undefined] : Array.from({ length: IdGenerator.parts }, (_, part) => part)).flatMap(
+        (part) => {
+          const generator = granted({ machine, part, accountMachines })
+          const batch = IdGenerator.batchOf(generator, Array(300).fill(40))
+          IdGenerator.fill(generator, batch, () => start)
+          return batch.ids.filter((id) => id > 0n).map((id) => Number(id - Snowflake.make(start, 40, 0)))
+        }
+      )
     )
     assert.deepStrictEqual(sequences.sort((a, b) => a - b), Array.from({ length: 4_096 }, (_, i) => i))
   })

@@ -12,7 +12,10 @@ it.live("a commit has its posts in the order of their ids, which delivery needs,
     const write = (rows) => Effect.succeed(rows.map((post) => ({ _tag: "Published", post })))
     const commit = yield* Commits.make(write, 0, hooks)
     const given = [17, 3, 16, 17].map((machine, i) => ({
-      state: { account: Snowflake.make(Date.UTC(2026, 0), machine, 0), source: { generation: () => undefined, peek: () => undefined } },
+      state: {
+        account: Snowflake.make(Date.UTC(2026, 0), machine, 0),
+        source: { generation: () => undefined, peek: () => undefined }
+      },
       requestKey: `${i}`,
       draft: Drafts.draft("Tea")
     }))

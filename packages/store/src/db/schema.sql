@@ -1395,7 +1395,7 @@ CREATE TABLE logo_files (
 ALTER TABLE logo_files ADD CONSTRAINT logo_files_pkey PRIMARY KEY (name);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON logo_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
 
--- The machine number that each process holds for ids.
+-- The machine number that each process holds for ids, and those that belong to accounts.
 CREATE TABLE machine_leases (
   machine smallint NOT NULL,
   holder text,

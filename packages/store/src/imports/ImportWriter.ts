@@ -79,7 +79,10 @@ export interface Needs<E> {
 }
 
 /** Imported ids have past times. Returns the name of the other datacenter that had one of the numbers then. */
-export const formerOwner = (sql: SqlClient.SqlClient, { accountMachines, machine }: Machines): Sql<string | undefined> =>
+export const formerOwner = (
+  sql: SqlClient.SqlClient,
+  { accountMachines, machine }: Machines
+): Sql<string | undefined> =>
   Effect.map(
     sql<{ name: string }>`
       SELECT name FROM gossip_datacenters WHERE NOT own
@@ -92,7 +95,9 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
   // Servers use few sequences of a millisecond, and other imports begin elsewhere, so few of the proposed ids are taken.
   const first = randomInt(1_024, 3_072)
   const onMachineOf = (past: (millis: number) => bigint): ImportWrites.Propose => (millis, account) => {
-    const wanted = account === undefined ? machineForNewAccount(accountMachines) : machineOfAccount(accountMachines, account)
+    const wanted = account === undefined
+      ? machineForNewAccount(accountMachines)
+      : machineOfAccount(accountMachines, account)
     return Snowflake.withMachine(past(millis), wanted ?? machine)
   }
   const propose = onMachineOf(PastIds.make(machine, first))

@@ -39,7 +39,7 @@ const layouts = [
   ["a server that could not keep them beside a second cell", alone, 600, "none"],
   ["a new cell", cell, -1, "36 to 47"],
   ["a cell that has used most numbers", cell, 42, "none"]
-]
+] as const
 
 for (const [name, block, usedTo, range] of layouts) {
   test(`the account machines of ${name} are ${range}, and stay so`, function*(sql) {
@@ -61,7 +61,7 @@ test("a database that has made no id can still become any cell", function*(sql) 
   assert.strictEqual(rangeOf(yield* start(cell)), "36 to 47")
 })
 
-for (const [name, block] of [["a cluster", alone], ["a cell", cell]]) {
+for (const [name, block] of [["a cluster", alone], ["a cell", cell]] as const) {
   test(`40 processes of ${name} make ids for the same accounts, and repeat none`, function*() {
     const sources = yield* Effect.replicateEffect(start(block), 40, { concurrency: 4 })
     const accounts = yield* sources[0].mintAccounts(2)

@@ -30,8 +30,7 @@ type Call<A> = Effect.Effect<A, ApiError | StoreError>
 export const isHere = ({ registry }: Linked, account: AccountId): boolean => registry.site?.isHere(account) ?? true
 
 /** Returns an id for an account of this datacenter. */
-export const ownAccountId = ({ ids }: Minting): Call<AccountId> =>
-  Effect.mapError(ids.mintAccount, () => unavailable())
+export const ownAccountId = ({ ids }: Minting): Call<AccountId> => Effect.mapError(ids.mintAccount, () => unavailable())
 
 export const noOpenCell = unavailable("No cell of this site takes new accounts at the moment", 30)
 
