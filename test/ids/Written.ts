@@ -69,7 +69,8 @@ export const check = Effect.fnUntraced(function*(accountMachines: ReadonlyArray<
     if (name in withIds) note(kind, machineOf(row.id) === machine && accountMachines.includes(machine))
     // `holder_hash` is that of the browser's cookie, which it has from before the log-in.
     for (const [column, value] of Object.entries(row)) {
-      if (secrets.has(value) && column !== "holder_hash") note(kind, Secrets.machineOf(secrets.get(value)) === machine)
+      const isSecret = column.endsWith("_hash") && column !== "holder_hash" && secrets.has(value)
+      if (isSecret) note(kind, Secrets.machineOf(secrets.get(value)) === machine)
     }
   }
   return { kinds: [...kinds].sort(), wrong: [...wrong].sort() }

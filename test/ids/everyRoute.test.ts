@@ -11,6 +11,13 @@ import * as Written from "./Written.ts"
 
 const accountMachines = Array.from({ length: 64 }, (_, i) => 16 + i)
 
+/** Shows that the check has seen something of each kind. A number is the purpose of a picture. */
+const expected = [
+  ...["archive", "email", "password", "sign-up"].map((purpose) => `account_keys ${purpose}`),
+  ..."accounts,media 0,media 1,media 2,posts,posts repost".split(","),
+  ..."oauth_codes,oauth_logins,oauth_tokens,pending_logins provider,pending_logins second factor".split(",")
+]
+
 it.live("all that the routes make for an account has the account's machine number", () =>
   Effect.gen(function*() {
     const [around, secrets] = [yield* Surroundings.start, yield* Written.watchSecrets]
@@ -24,7 +31,7 @@ it.live("all that the routes make for an account has the account's machine numbe
       assert.deepStrictEqual([...stage.faults, ...Routes.problems(routes, stage.steps)], [])
 
       const [{ kinds, wrong }] = await servers.inAll(Written.check(accountMachines, secrets))
-      console.log(kinds, wrong)
+      assert.includeMembers(kinds, expected)
       assert.deepStrictEqual(wrong, [])
     })
   }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Warn")), 600_000)
