@@ -71,7 +71,15 @@ it.live(
 
       for (const at of all) {
         const { kinds, wrong } = yield* at.run(Written.check(accountMachines(at.number), secrets))
-        assert.includeMembers(kinds, ["accounts", "media 0", "media 1", "media 2", "oauth_tokens", "posts", "posts repost"])
+        assert.includeMembers(kinds, [
+          "accounts",
+          "media 0",
+          "media 1",
+          "media 2",
+          "oauth_tokens",
+          "posts",
+          "posts repost"
+        ])
         assert.deepStrictEqual(wrong, [], at.name)
       }
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Warn")),
