@@ -56,7 +56,13 @@ it.live(
           person(ann, { avatar: "dot.png", header: "dot.png" }),
           person(bob),
           post(`soup_${at.name}`, ann, "2021-01-01", { pictures: ["dot.png"] }),
-          repost(bob, `soup_${at.name}`, "2022-01-01")
+          repost(bob, `soup_${at.name}`, "2022-01-01"),
+          // Ids of the same time sort by their machines.
+          ...Array.from({ length: 12 }, (_, i) => `${at.name}${i}`).flatMap((name, i, all) => [
+            person(name),
+            post(name, name, "2023-01-01", i > 0 && { in_reply_to: all[i - 1] }),
+            repost(name, all[0], "2023-01-01")
+          ])
         ])
         yield* importInto(east, lines, { pictures: { folder, objects, settings: { limits: defaultLimits } } })
       }
@@ -81,6 +87,8 @@ it.live(
           "posts repost"
         ])
         assert.deepStrictEqual(wrong, [], at.name)
+        const later = yield* query(at, "SELECT id > coalesce(reply_to, repost_of) AS is FROM posts WHERE NOT is_remote(id)")
+        assert.deepStrictEqual(later.flatMap(({ is }) => is ?? []), Array(24).fill(true))
       }
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Warn")),
   120_000

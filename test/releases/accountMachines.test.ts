@@ -18,15 +18,15 @@ for (const isShared of [false, true]) {
         const block = { first: 16, last: 31, isShared }
         const before = yield* oldLeases.acquire(block, "old/0", 60_000, 2_000)
         const ours = yield* leases.acquire(block, "new/0", 60_000, 2_000)
-        assert.deepStrictEqual(ours.accountMachines, Array.from({ length: 12 }, (_, i) => 20 + i))
+        assert.deepStrictEqual(ours.accountMachines, Array.from({ length: 8 }, (_, i) => 24 + i))
         assert.isFalse(ours.takesAccounts)
 
         const held = [before]
         for (let lease; (lease = yield* oldLeases.acquire(block, `old/${held.length}`, 60_000, 2_000));) {
           held.push(lease)
         }
-        assert.lengthOf(held, isShared ? 63 : 3)
-        assert.isEmpty(held.filter(({ machine }) => machine >= 20))
+        assert.lengthOf(held, isShared ? 127 : 7)
+        assert.isEmpty(held.filter(({ machine }) => machine >= 24))
 
         for (const { holder, machine } of held) yield* oldLeases.release(machine, holder)
         assert.isTrue((yield* leases.renew(ours.machine, "new/0", 60_000, 2_000)).takesAccounts)

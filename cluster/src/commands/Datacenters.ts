@@ -173,7 +173,7 @@ const add = Command.make(
     machines: Flag.Int("machines").pipe(
       Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 4, maximum: 1_024 }))),
       Flag.withDefault(16),
-      Flag.withDescription("how many of the 1,024 machine numbers it gets; each serves one process, or 16 in a cell")
+      Flag.withDescription("how many of the 1,024 machine numbers it gets for the ids of its processes and accounts")
     ),
     newSite: Flag.Boolean("new-site").pipe(
       Flag.withDefault(false),

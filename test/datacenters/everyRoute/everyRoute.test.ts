@@ -4,6 +4,7 @@
  */
 import { assert, it } from "@effect/vitest"
 import { Effect, References } from "effect"
+import * as Written from "../../ids/Written.ts"
 import { differences } from "./Answers.ts"
 import * as Exceptions from "./Exceptions.ts"
 import * as Routes from "./Routes.ts"
@@ -15,13 +16,23 @@ import * as Surroundings from "./Surroundings.ts"
 
 type Expected = ReadonlyMap<string, Stage.Step>
 
+const accountMachines = Array.from({ length: 64 }, (_, i) => 16 + i)
+
+/** What must have its account's machine number (decision 217). A number is the purpose of a picture. */
+const writtenKinds = [
+  ...["archive", "email", "password", "sign-up"].map((purpose) => `account_keys ${purpose}`),
+  ..."accounts,media 0,media 1,media 2,posts,posts repost".split(","),
+  ..."oauth_codes,oauth_logins,oauth_tokens,pending_logins provider,pending_logins second factor".split(",")
+]
+
 const compare = (expected: Expected, step: Stage.Step) =>
   differences(expected.get(step.key)?.answer ?? "no such request", step.answer)
     .map((difference) => ({ step, ...difference, excuse: Exceptions.excusing(step, difference) }))
 
 const play = Effect.fnUntraced(function*(cells: 1 | 3, around: Surroundings.Surroundings, expected?: Expected) {
-  const servers = yield* Servers.start(cells)
+  const [servers, secrets] = [yield* Servers.start(cells, { accountMachines }), yield* Written.watchSecrets]
   return yield* Effect.promise(async () => {
+    if (cells === 1) await servers.inAll(Written.watchRows)
     const document = await (await fetch(`${servers.cell(0).url}/api/x/openapi.json`)).json()
     const routes = Routes.namesIn(document)
     let failures = 0
@@ -39,6 +50,13 @@ const play = Effect.fnUntraced(function*(cells: 1 | 3, around: Surroundings.Surr
       await servers.settle()
       stage.faults.push(
         ...(await servers.auditCaches()).map((entry) => `after "${name}", the cache has wrong ${entry}`)
+      )
+    }
+    if (cells === 1) {
+      const [{ kinds, wrong }] = await servers.inAll(Written.check(accountMachines, secrets))
+      stage.faults.push(
+        ...wrong.map((kind) => `a row of "${kind}" lacks its account's machine number`),
+        ...writtenKinds.filter((kind) => !kinds.includes(kind)).map((kind) => `the story makes no row of "${kind}"`)
       )
     }
     return { ...stage, document, routes }

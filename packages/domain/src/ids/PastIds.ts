@@ -17,6 +17,9 @@ export const millisOf = (id: bigint): number => {
   return Math.min(millis, (millis - Snowflake.epochMillis) * 1000)
 }
 
+/** The earliest original time whose ids are above this id, on every machine. */
+export const after = (id: bigint): number => millisOf(Snowflake.floorAt(Snowflake.millisOf(id) + 1))
+
 const sequences = Snowflake.sequenceMax + 1
 const rememberedMax = 10_000
 

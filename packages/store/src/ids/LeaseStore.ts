@@ -7,7 +7,7 @@ import { SqlClient } from "effect/sql"
 import * as ClockWatch from "../clock/ClockWatch.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { allHereSql } from "../releases/FeatureLevelStore.ts"
-import { type Block, type Ranges, settleRanges, sharedHolder } from "./MachineRanges.ts"
+import { type Block, type Ranges, sharedHolder, withRanges } from "./MachineRanges.ts"
 
 /** All times are milliseconds since 1970 by the database's clock. */
 export interface MachineLease {
@@ -133,8 +133,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         if (part !== undefined || !(yield* share(shared, waitMillis))) return part
       }
     })
-    const takeAny = Effect.gen(function*() {
-      const ranges = yield* settleRanges(sql, block)
+    const takeAny = Effect.fnUntraced(function*(ranges: Ranges) {
       // A wrong clock leaves high waters far ahead. They would take the ids along, so those rows come last.
       const lease = (yield* takeWithin(ranges, leaseMillis)) ?? (yield* takeWithin(ranges, Number.MAX_SAFE_INTEGER))
       return lease && { ...lease, accountMachines: ranges.accounts }
@@ -142,7 +141,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql`INSERT INTO machine_leases (machine) SELECT generate_series(${block.first}::int, ${block.last}::int)
         ON CONFLICT DO NOTHING`.pipe(
       Effect.andThen(ClockWatch.observe(sql)),
-      Effect.andThen(sql.withTransaction(takeAny)),
+      Effect.andThen(withRanges(sql, block, takeAny)),
       (effect) => operation("LeaseStore.acquire", effect)
     )
   }

@@ -1,9 +1,10 @@
 /** Divides the machine ids of a datacenter between its processes and its accounts, once and for good (decision 217). */
-import { processMachinesMax } from "@rookery/domain/ids/IdGenerator"
+import { parts, processMachinesMax } from "@rookery/domain/ids/IdGenerator"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import type { SqlClient } from "effect/sql"
 import { nowMillis } from "../db/Moments.ts"
+import type { Sql } from "../db/Statement.ts"
 
 /** The machine ids of a datacenter, both inclusive. */
 export interface Block {
@@ -27,7 +28,10 @@ export interface Ranges {
 const accountMachinesMin = 4
 const accountMachinesMax = 64
 
-/** Unused machine ids that the processes keep, so that both releases find some during an upgrade or a rollback. */
+/**
+ * Unused machine ids that the processes keep, so that both releases find some during an upgrade or a rollback. They keep
+ * one more for every 16 used ones, since a process of 0.11 outside of cells holds a whole one.
+ */
 const spare = 2
 
 /** A server that gets a second cell keeps at most half of the ids, so that 32 cells can follow. Its accounts' are among them. */
@@ -38,31 +42,33 @@ const lock = 7_215_030_217n
 const isOwn = (sql: SqlClient.SqlClient, { first, last }: Block) =>
   sql`machine BETWEEN ${first} AND ${last} AND NOT is_remote(id_at(${sql.literal(nowMillis)}, machine))`
 
-/** Processes keep the used machine ids, and at least a quarter of the block or `processMachinesMax`. */
+/** Processes keep the used machine ids, and at least half of the block or `processMachinesMax`. */
 const reserve = (sql: SqlClient.SqlClient, block: Block) => sql`
   WITH room AS (
     SELECT least(max(machine), min(machine) + ${keptMax - 1}::int) AS last, greatest(
-      min(machine) + least(count(*) / 4, ${processMachinesMax}::int),
-      coalesce(max(machine) FILTER (WHERE high_water > 0) + 1, min(machine)) + ${spare}::int) AS first
+      min(machine) + least(count(*) / 2, ${processMachinesMax}::int),
+      coalesce(max(machine) FILTER (WHERE high_water > 0) + 1, min(machine))
+        + ${spare}::int + count(*) FILTER (WHERE high_water > 0) / ${parts}::int) AS first
     FROM machine_leases WHERE NOT EXISTS (SELECT FROM account_machines()) AND ${isOwn(sql, block)}
   )
   UPDATE machine_leases SET holder = ${sharedHolder}, expires_at = ${Number.MAX_SAFE_INTEGER}::bigint, high_water = 1
   FROM room WHERE last - first + 1 >= ${accountMachinesMin}::int AND high_water = 0
     AND machine BETWEEN first AND least(last, first + ${accountMachinesMax - 1}::int)`
 
-/** Reserves the account machines if there are none yet. Call it in the transaction that takes a lease. */
-export const settleRanges = Effect.fnUntraced(function*(
-  sql: SqlClient.SqlClient,
-  block: Block
-): Effect.fn.Return<Ranges, SqlError.SqlError> {
-  yield* sql`SELECT pg_advisory_xact_lock(${lock})`
-  // A database that has made no id may still get any topology.
-  yield* sql`
-    UPDATE machine_leases SET holder = NULL, expires_at = 0, high_water = 0
-    WHERE machine IN (SELECT account_machines()) AND NOT EXISTS (SELECT FROM machine_leases WHERE high_water > 1)`
-  yield* reserve(sql, block)
-  const reserved = yield* sql<{ machine: number; isOwn: boolean }>`
-    SELECT machine, ${isOwn(sql, block)} AS "isOwn" FROM account_machines() machine ORDER BY machine`
+/** A database that has made no id may still get any topology. */
+const isUnused = "NOT EXISTS (SELECT FROM machine_leases WHERE high_water > 1)"
+
+interface Reserved {
+  readonly machine: number
+  readonly isOwn: boolean
+  readonly isFinal: boolean
+}
+
+const readReserved = (sql: SqlClient.SqlClient, block: Block): Sql<ReadonlyArray<Reserved>> => sql<Reserved>`
+  SELECT machine, ${isOwn(sql, block)} AS "isOwn", NOT ${sql.literal(isUnused)} AS "isFinal"
+  FROM account_machines() machine ORDER BY machine`
+
+const rangesOf = (block: Block, reserved: ReadonlyArray<Reserved>): Ranges => {
   const [lowest] = reserved
   if (lowest?.isOwn !== true || lowest.machine === block.first) {
     return block.isShared === true ? { shared: block, accounts: [] } : { whole: block, accounts: [] }
@@ -73,4 +79,23 @@ export const settleRanges = Effect.fnUntraced(function*(
   const whole = { first: shared.first, last: shared.first + Math.floor((shared.last + 1 - shared.first) / 4) - 1 }
   const accounts = reserved.filter(({ isOwn }) => isOwn).map(({ machine }) => machine)
   return block.isShared === true ? { shared, accounts } : { whole, shared, accounts }
-})
+}
+
+/**
+ * Calls `lease` with the ranges. Until they are final, it reserves the account machines and leases in one transaction, which
+ * other processes wait for.
+ */
+export const withRanges = <A>(sql: SqlClient.SqlClient, block: Block, lease: (ranges: Ranges) => Sql<A>): Sql<A> => {
+  const settle = Effect.gen(function*() {
+    yield* sql`SELECT pg_advisory_xact_lock(${lock})`
+    yield* sql`
+      UPDATE machine_leases SET holder = NULL, expires_at = 0, high_water = 0
+      WHERE machine IN (SELECT account_machines()) AND ${sql.literal(isUnused)}`
+    yield* reserve(sql, block)
+    return yield* lease(rangesOf(block, yield* readReserved(sql, block)))
+  })
+  return Effect.flatMap(
+    readReserved(sql, block),
+    (reserved) => reserved[0]?.isFinal === true ? lease(rangesOf(block, reserved)) : sql.withTransaction(settle)
+  )
+}

@@ -96,13 +96,13 @@ export interface Reference {
 }
 
 /** Looks up references among posts. */
-export const indexOf = (posts: ReadonlyArray<Found>) => {
-  const known = new Map<string, Found>()
-  const add = (post: Found): void => {
+export const indexOf = <P extends Reference>(posts: ReadonlyArray<P>) => {
+  const known = new Map<string, P>()
+  const add = (post: P): void => {
     for (const author of [post.author, null]) known.set(`${author} ${post.externalId}`, post)
   }
   posts.forEach(add)
-  return { add, get: ({ author, externalId }: Reference): Found | undefined => known.get(`${author} ${externalId}`) }
+  return { add, get: ({ author, externalId }: Reference): P | undefined => known.get(`${author} ${externalId}`) }
 }
 
 const threadOf = (parent: Parent | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
@@ -215,7 +215,12 @@ export const write = Effect.fnUntraced(function*(
   const earlier = posts.flatMap((post) => known.get(post)?.id ?? [])
   if (fresh.length === 0) return { ids: earlier, count: 0 } satisfies Written
 
-  const ids = (yield* freeIds(sql, propose, fresh.map(({ at, author }) => [at, author]))).map((id) => PostId.make(id))
+  const places = indexOf(fresh.map(({ author, externalId }, place) => ({ author, externalId, place })))
+  const free = yield* freeIds(sql, fresh, ({ at, author, parent }, ids) => {
+    const above = parent && ((parent.found ?? known.get(parent))?.id ?? ids[places.get(parent)?.place ?? -1])
+    return propose(at, author, above)
+  })
+  const ids = free.map((id) => PostId.make(id))
   const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
   const rows = fresh.map((post, i): Row => {
     const [id, { author, externalId }] = [ids[i]!, post]

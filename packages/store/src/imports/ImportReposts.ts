@@ -30,8 +30,9 @@ export const write = Effect.fnUntraced(function*(
   const accounts = int8s(reposts.map(({ account }) => account))
   // Publishing takes the same locks in the same order: authors, then posts.
   yield* sql`SELECT FROM authors WHERE account = ANY(${accounts}) ORDER BY account FOR UPDATE`
-  const times = reposts.map(({ at, post }) => Math.max(at, PastIds.millisOf(post)))
-  const ids = yield* freeIds(sql, propose, reposts.map(({ account }, i) => [times[i]!, account]))
+  const timeOf = ({ at, post }: EarlierRepost): number => Math.max(at, PastIds.millisOf(post))
+  const times = reposts.map(timeOf)
+  const ids = yield* freeIds(sql, reposts, (repost) => propose(timeOf(repost), repost.account, repost.post))
   const [written] = yield* sql<Limited>`
     WITH candidate AS MATERIALIZED (
       SELECT c.id, c.author, c.post, c.at, a.no, ${sql.literal(mayRepost)} AS is_allowed,

@@ -94,11 +94,13 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
   const { app, createAccounts, machines: { accountMachines, machine }, namesTaken, shardOf, uploads } = needs
   // Servers use few sequences of a millisecond, and other imports begin elsewhere, so few of the proposed ids are taken.
   const first = randomInt(1_024, 3_072)
-  const onMachineOf = (past: (millis: number) => bigint): ImportWrites.Propose => (millis, account) => {
+  const onMachineOf = (past: (millis: number) => bigint): ImportWrites.Propose => (millis, account, above) => {
     const wanted = account === undefined
       ? machineForNewAccount(accountMachines)
       : machineOfAccount(accountMachines, account)
-    return Snowflake.withMachine(past(millis), wanted ?? machine)
+    const idAt = (time: number): bigint => Snowflake.withMachine(past(time), wanted ?? machine)
+    const id = idAt(millis)
+    return above === undefined || id > above ? id : idAt(PastIds.after(above))
   }
   const propose = onMachineOf(PastIds.make(machine, first))
   const proposeUnordered = onMachineOf(PastIds.makeUnordered(machine, first))
@@ -118,7 +120,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       const known = yield* AppAccounts.make(sql).accountsOf(app.id, people.map(({ externalId }) => externalId))
       const fresh = people.filter(({ externalId }) => !known.has(externalId))
       if (fresh.length === 0) return 0
-      const ids = yield* ImportWrites.freeIds(sql, proposeUnordered, fresh.map(({ at }) => [at, undefined]))
+      const ids = yield* ImportWrites.freeIds(sql, fresh, ({ at }) => proposeUnordered(at))
       const accounts = fresh.map((person, i) => {
         const id = AccountId.make(ids[i]!)
         return { ...person, id, account: id, shard: shardOf(`${id}`) }

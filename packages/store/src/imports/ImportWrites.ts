@@ -42,20 +42,23 @@ export interface FeedFollow {
   readonly tag: string
 }
 
-/** Proposes an id of that time (PastIds.ts) for a post of the account. Without an account, the id is for a new one. */
-export type Propose = (millis: number, account: AccountId | undefined) => bigint
+/**
+ * Proposes an id of that time (PastIds.ts) for a post of the account, and above the post `above`. Without an account,
+ * the id is for a new one.
+ */
+export type Propose = (millis: number, account?: AccountId, above?: bigint) => bigint
 
-/** Returns an id for each time that no account or post has, or had. */
-export const freeIds = Effect.fnUntraced(function*(
+/** Returns an id for each item that no account or post has, or had. `propose` also gets the ids of the earlier items. */
+export const freeIds = Effect.fnUntraced(function*<A>(
   sql: SqlClient.SqlClient,
-  propose: Propose,
-  wanted: ReadonlyArray<readonly [millis: number, account: AccountId | undefined]>
+  wanted: ReadonlyArray<A>,
+  propose: (item: A, ids: ReadonlyArray<bigint>) => bigint
 ): Effect.fn.Return<ReadonlyArray<bigint>, SqlError.SqlError> {
   const ids: Array<bigint> = []
   const seen = new Set<bigint>()
   for (let open = [...wanted.keys()]; open.length > 0;) {
     for (const i of open) {
-      do ids[i] = propose(...wanted[i]!)
+      do ids[i] = propose(wanted[i]!, ids)
       while (seen.has(ids[i]))
       seen.add(ids[i])
     }

@@ -35,9 +35,9 @@ const rangeOf = ({ accountMachines }) => {
 
 const layouts = [
   ["a new server", alone, -1, "16 to 79"],
-  ["a server that has used many numbers", alone, 40, "43 to 106"],
+  ["a server that has used many numbers", alone, 40, "45 to 108"],
   ["a server that could not keep them beside a second cell", alone, 600, "none"],
-  ["a new cell", cell, -1, "36 to 47"],
+  ["a new cell", cell, -1, "40 to 47"],
   ["a cell that has used most numbers", cell, 42, "none"]
 ] as const
 
@@ -58,7 +58,7 @@ for (const [name, block, usedTo, range] of layouts) {
 test("a database that has made no id can still become any cell", function*(sql) {
   yield* Effect.scoped(start(alone))
   assert.isEmpty(yield* sql`SELECT FROM used_machines()`)
-  assert.strictEqual(rangeOf(yield* start(cell)), "36 to 47")
+  assert.strictEqual(rangeOf(yield* start(cell)), "40 to 47")
 })
 
 for (const [name, block] of [["a cluster", alone], ["a cell", cell]] as const) {
@@ -76,6 +76,16 @@ for (const [name, block] of [["a cluster", alone], ["a cell", cell]] as const) {
     assert.strictEqual(new Set(sequences).size, sequences.length)
   })
 }
+
+test("a cluster of 100 processes of 0.11 can be replaced from its first process on", function*(sql) {
+  const leases = yield* LeaseStore
+  yield* use(sql, 0, 99)
+  yield* sql`UPDATE machine_leases SET holder = 'earlier', expires_at = ${BigInt(Date.now() + day)}`
+  for (let machine = 0; machine < 100; machine++) {
+    assert.isDefined(yield* leases.acquire(alone, `later/${machine}`, day, 0), `process ${machine}`)
+    yield* leases.release(machine, "earlier")
+  }
+})
 
 test("an older account's posts never get an account machine", function*(sql) {
   yield* use(sql, 0, 2)
