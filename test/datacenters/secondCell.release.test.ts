@@ -72,7 +72,7 @@ it.live(
       yield* Effect.forEach([a, b], (cell) => Effect.andThen(cell.startNats, startOne(cell.env.DATA_DIR, cell.env)))
       yield* inA("UPDATE gossip_datacenters SET takes_accounts = false WHERE own")
       const bob = yield* soon("bob signs up with the old app", createAccount(b.frontsUrl, "bob", oldApp), 90)
-      assert.approximately(Snowflake.machineOf(BigInt(bob.id)), 25.5, 5.5, "the accounts of b have 20 to 31")
+      assert.approximately(Snowflake.machineOf(BigInt(bob.id)), 27.5, 3.5, "the accounts of b have 24 to 31")
       const annAtB = at({ ...ann, frontsUrl: b.frontsUrl })
       yield* soon("bob follows", at(bob).follow(ann.id))
       yield* soon("ann follows", annAtB.follow(bob.id))

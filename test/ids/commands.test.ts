@@ -87,7 +87,10 @@ it.live(
           "posts repost"
         ])
         assert.deepStrictEqual(wrong, [], at.name)
-        const later = yield* query(at, "SELECT id > coalesce(reply_to, repost_of) AS is FROM posts WHERE NOT is_remote(id)")
+        const later = yield* query(
+          at,
+          "SELECT id > coalesce(reply_to, repost_of) AS is FROM posts WHERE NOT is_remote(id)"
+        )
         assert.deepStrictEqual(later.flatMap(({ is }) => is ?? []), Array(24).fill(true))
       }
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Warn")),

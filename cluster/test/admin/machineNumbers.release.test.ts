@@ -100,6 +100,8 @@ it.live("a server keeps its account machines beside a second cell, or the ids th
       yield* GossipStore.enable(site)
       const [post] = yield* ofProcess((ids) => ids.mintFor([account]))
       assert.deepStrictEqual([account, post].map((id) => Datacenters.ownerOf(site, id)), [0, 0])
+      const later = yield* ofProcess((ids) => ids.mintAccount)
+      assert.approximately(Snowflake.machineOf(later), 11.5, 3.5, "new accounts get 8 to 15")
       assert.isUndefined(yield* MachineNumbers.problemOf(site))
       assert.match(yield* MachineNumbers.problemOf(cells()), /gives away/, "the key must stay")
       assert.isEmpty(yield* sql`SELECT FROM used_machines() WHERE machine > 15 AND used_until > ${BigInt(made)}`)

@@ -22,7 +22,7 @@ const edgesAtOnce = 2_000
 const analyzedRounds = new Set([0, 3, 15])
 const dayMillis = 86_400_000
 
-/** Processes lease the lowest machine numbers of their cell, so the highest is free. */
+/** Processes lease the lowest machine numbers of their cell, and these benches sign nobody up, so the highest is free. */
 const freeMachine = ({ sql }: Cell) =>
   Effect.map(
     sql<{ machine: number }>`

@@ -43,6 +43,9 @@ interface Row {
 const machines = Snowflake.machineMax + 1
 const firstPartOf = (machine: number): number => machines + machine * parts
 
+/** New ids stay above an account machine's high water, unless it is further ahead than this: a wrong clock has left it. */
+const followedMillisMax = 3_600_000
+
 const placeOf = (row: number): Pick<MachineLease, "machine" | "part"> =>
   row < machines ? { machine: row } : { machine: Math.floor((row - machines) / parts), part: (row - machines) % parts }
 
@@ -111,9 +114,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.map(
         sql<Row>`
           WITH ${free(rows, waitMillis)}, above AS (
-            SELECT max(high_water) AS water FROM free, machine_leases
+            SELECT max(high_water) AS water FROM free, machine_leases, ${clock}
             WHERE machine IN (free, CASE WHEN free >= ${machines} THEN (free - ${machines}::int) / ${parts}::int END)
-              OR machine IN (SELECT account_machines())
+              OR machine IN (SELECT account_machines()) AND high_water <= clock.now + clock.lead + ${followedMillisMax}::int
           ), level_saved AS (
             INSERT INTO lease_levels SELECT free, ${holder}, ${FeatureLevels.current}::smallint FROM free
             ON CONFLICT (machine) DO UPDATE SET holder = excluded.holder, level = excluded.level

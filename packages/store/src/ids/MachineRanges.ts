@@ -39,8 +39,13 @@ export const keptMax = (Snowflake.machineMax + 1) / 2
 
 const lock = 7_215_030_217n
 
+const isKept = `NOT is_remote(id_at(${nowMillis}, machine))`
+
+/** A datacenter that has given up its account machines (`formerMachines`) reserves others. */
+const keptAccountMachines = `account_machines() machine WHERE ${isKept}`
+
 const isOwn = (sql: SqlClient.SqlClient, { first, last }: Block) =>
-  sql`machine BETWEEN ${first} AND ${last} AND NOT is_remote(id_at(${sql.literal(nowMillis)}, machine))`
+  sql`machine BETWEEN ${first} AND ${last} AND ${sql.literal(isKept)}`
 
 /** Processes keep the used machine ids, and at least half of the block or `processMachinesMax`. */
 const reserve = (sql: SqlClient.SqlClient, block: Block) => sql`
@@ -49,7 +54,7 @@ const reserve = (sql: SqlClient.SqlClient, block: Block) => sql`
       min(machine) + least(count(*) / 2, ${processMachinesMax}::int),
       coalesce(max(machine) FILTER (WHERE high_water > 0) + 1, min(machine))
         + ${spare}::int + count(*) FILTER (WHERE high_water > 0) / ${parts}::int) AS first
-    FROM machine_leases WHERE NOT EXISTS (SELECT FROM account_machines()) AND ${isOwn(sql, block)}
+    FROM machine_leases WHERE NOT EXISTS (SELECT FROM ${sql.literal(keptAccountMachines)}) AND ${isOwn(sql, block)}
   )
   UPDATE machine_leases SET holder = ${sharedHolder}, expires_at = ${Number.MAX_SAFE_INTEGER}::bigint, high_water = 1
   FROM room WHERE last - first + 1 >= ${accountMachinesMin}::int AND high_water = 0
@@ -66,7 +71,7 @@ interface Reserved {
 
 const readReserved = (sql: SqlClient.SqlClient, block: Block): Sql<ReadonlyArray<Reserved>> => sql<Reserved>`
   SELECT machine, ${isOwn(sql, block)} AS "isOwn", NOT ${sql.literal(isUnused)} AS "isFinal"
-  FROM account_machines() machine ORDER BY machine`
+  FROM ${sql.literal(keptAccountMachines)} ORDER BY machine`
 
 const rangesOf = (block: Block, reserved: ReadonlyArray<Reserved>): Ranges => {
   const [lowest] = reserved

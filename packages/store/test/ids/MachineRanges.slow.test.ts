@@ -111,6 +111,12 @@ test("ids stay above those that a rejoin has found on an account machine", funct
   assert.isAbove(Snowflake.millisOf(post), lost)
 })
 
+test("ids do not follow an account that a wrong clock has dated a day ahead", function*(sql) {
+  yield* Effect.scoped(Effect.flatMap(start(cell), (ids) => ids.mint))
+  yield* use(sql, 40, 40, Date.now() + day)
+  assert.approximately(Snowflake.millisOf(yield* (yield* start(cell)).mint), Date.now(), 60_000)
+})
+
 test("ids do not follow the high waters that a wrong clock has left in the first rows", function*(sql) {
   const leases = yield* LeaseStore
   for (let i = 0; i < 20; i++) yield* leases.acquire(alone, `killed/${i}`, 0, day)
