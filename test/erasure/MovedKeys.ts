@@ -6,7 +6,8 @@ export const movedKeys = {
   account_notes: "target note",
   accounts: `password_hash proven_email display_name note locked bot discoverable fields default_privacy
     default_sensitive default_language default_quote_policy custom avatar header indexable hide_collections
-    show_media show_media_replies show_featured avatar_description header_description attribution_domains`,
+    show_media show_media_replies show_featured avatar_description header_description attribution_domains
+    replies_as_comments`,
   acknowledgements: "marking created_at",
   announcement_dismissals: "announcement text_hash",
   blocks: "target",

@@ -5,6 +5,7 @@
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/media/Media"
 import type { PollDraft } from "@rookery/domain/polls/Poll"
+import type * as Narrowing from "@rookery/domain/posts/Narrowing"
 import type * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import * as Disk from "@rookery/observe/Disk"
@@ -161,6 +162,7 @@ export interface ActorCalls {
       readonly basedOn?: number
     }
   ) => Effect.Effect<Post, ApiError>
+  readonly narrow: (post: PostId, by: AccountId, target: Narrowing.Target) => Effect.Effect<Post, ApiError>
   /** Changes parts without an edit (docs/development/post-parts.md). */
   readonly setParts: (
     post: PostId,
@@ -301,6 +303,7 @@ export const make = (
         }),
       edit: (id, change) => write(postOwner(String(id)).Edit(change)),
       setParts: (id, change) => write(postOwner(String(id)).SetParts(change)),
+      narrow: (id, by, target) => write(postOwner(String(id)).Narrow({ by, target })),
       remove: (id, by) => write(trackRetries((again) => postOwner(String(id)).Delete({ by, again }))),
       moderate: (id, by, reason) =>
         write(trackRetries((again) => postOwner(String(id)).Moderate({ by, reason, again }))),

@@ -6,6 +6,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { MediaEdit } from "@rookery/domain/media/Media"
 import { PollDraft } from "@rookery/domain/polls/Poll"
+import * as Narrowing from "@rookery/domain/posts/Narrowing"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Post } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
@@ -63,6 +64,16 @@ export const SetParts = Rpc.make("SetParts", {
   error: PostError
 })
 
+/**
+ * Gives the post fewer readers. It is no edit, and cannot be undone, so a repeat or a late copy does no harm. Fails with
+ * `NotFound` if `by` is not the author. Send it only with the feature `audiences`.
+ */
+export const Narrow = Rpc.make("Narrow", {
+  payload: { by: AccountId, target: Schema.Literals(Narrowing.targets) },
+  success: Post,
+  error: PostError
+})
+
 /** Whether this repeats a call whose answer was lost. Then a post that is deleted already counts as success. */
 const again = Schema.optionalKey(Schema.Boolean)
 
@@ -99,5 +110,5 @@ export const Vote = Rpc.make("Vote", {
   error: PostError
 })
 
-export const PostOwner = Entity.make("PostOwner", [Edit, SetParts, Delete, Moderate, SetLike, Vote])
+export const PostOwner = Entity.make("PostOwner", [Edit, SetParts, Narrow, Delete, Moderate, SetLike, Vote])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

@@ -47,6 +47,9 @@ const isInGroup = (post: OraclePost): boolean => sourceOf(post) !== post.author
 
 export const isInPrivateGroup = (post: OraclePost): boolean => isInGroup(post) && post.visibility === "direct"
 
+export const isMessage = (post: Pick<OraclePost, "commentOn" | "group" | "onlyMe" | "visibility">): boolean =>
+  post.visibility === "direct" && !post.group && !post.commentOn && !post.onlyMe
+
 const followsSource = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   oracle.follows.get(reader)!.has(sourceOf(post))
 
@@ -77,12 +80,23 @@ export const mentionedIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<big
 
 /** A reply to one's own reply answers the same person, if its readers may read that parent. */
 const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined => {
+  if (post.answers !== undefined) return post.answers
   const parent = post.replyTo === null ? undefined : oracle.posts.get(post.replyTo)
   if (parent?.author !== post.author) return parent?.author
   const isReadable = isVisibleToAnyone(parent.visibility) ||
-    (parent.visibility === post.visibility && [parent, post].every((one) => one.visibility !== "direct" || one.group))
+    (parent.visibility === post.visibility && ![parent, post].some(isMessage))
   return (isReadable ? answeredBy(oracle, parent) : undefined) ?? parent.author
 }
+
+/** Gives a post fewer readers. */
+export const narrow = (oracle: Oracle, id: bigint, to: "unlisted" | "private" | "only_me"): void => {
+  for (const post of oracle.posts.values()) post.answers = answeredBy(oracle, post)
+  Object.assign(oracle.posts.get(id)!, to === "only_me" ? { visibility: "direct", onlyMe: true } : { visibility: to })
+}
+
+/** The post that a comment in answer to `parent` would be on. Undefined if there can be no such comment. */
+export const commentRootOf = (oracle: Oracle, parent: OraclePost): OraclePost | undefined =>
+  parent.visibility === "private" && !isReplyToOther(oracle, parent) ? parent : oracle.posts.get(parent.commentOn ?? 0n)
 
 /** All people whose relation to a reader decides whether the post is in the reader's home timeline. */
 export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
@@ -127,6 +141,7 @@ const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =
     isGone(oracle, post) || isGone(oracle, shown) || isFiltered(oracle, reader, post) ||
     isInGroupAmong(oracle.blocks, reader, shown) || isInGroupAmong(oracle.mutes, reader, shown) ||
     (isInPrivateGroup(post) && !followsSource(oracle, reader, post)) ||
+    (shown !== post && !isWrittenFor(oracle, reader, shown)) ||
     authorsOf(oracle, post).some((author) => isHidden(oracle, reader, author))
   ) return true
   return post.author !== reader && mentionedIn(oracle, post).some((person) => blocks.has(person) || mutes.has(person))
@@ -206,7 +221,7 @@ export const authorTimeline = (oracle: Oracle, author: bigint, view: AuthorView)
     (post.author === author || post.group === author) &&
     !post.deleted &&
     (isVisibleToAnyone(post.visibility) || view.includePrivate) &&
-    (post.visibility !== "direct" || post.group === author) &&
+    (post.visibility !== "direct" || post.group === author || post.onlyMe === true) &&
     !(view.excludeReplies && isReplyToOther(oracle, post)) &&
     !(view.excludeReposts && post.repostOf !== null))
 
@@ -230,9 +245,10 @@ const countPosts = (oracle: Oracle, holds: (post: OraclePost) => boolean): numbe
 export const postCounts = (oracle: Oracle, id: bigint): PostCounts => ({
   likes: oracle.likes.get(id)!.size,
   reposts: countPosts(oracle, (post) => post.repostOf === id),
-  // All who see a post of a private group see its replies.
+  // All who see a post see its comments, and in a private group its replies.
   replies: countPosts(oracle, (post) => post.replyTo === id) +
-    idsWhere(oracle, (post) => post.replyTo === id && !post.deleted && isInPrivateGroup(post)).length
+    idsWhere(oracle, (post) => post.replyTo === id && !post.deleted && (isInPrivateGroup(post) || !!post.commentOn))
+      .length
 })
 
 export const quoteCount = (oracle: Oracle, id: bigint): number =>
@@ -242,12 +258,14 @@ export const quoteCount = (oracle: Oracle, id: bigint): number =>
  * Whether the visibility of a post includes the reader. Enough to report it, whoever blocks whom. A repost is not written
  * for those whom its original mentions.
  */
-export const isWrittenFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
-  isInPrivateGroup(post) ?
-    followsSource(oracle, reader, post) :
-    post.author === reader || isVisibleToAnyone(post.visibility) ||
-    (post.repostOf === null && mentionedIn(oracle, post).includes(reader)) ||
+export const isWrittenFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
+  if (isInPrivateGroup(post)) return followsSource(oracle, reader, post)
+  if (post.author === reader || isVisibleToAnyone(post.visibility)) return true
+  if (post.onlyMe) return false
+  if (post.commentOn) return maySee(oracle, reader, oracle.posts.get(post.commentOn)!)
+  return (post.repostOf === null && mentionedIn(oracle, post).includes(reader)) ||
     (post.visibility === "private" && oracle.follows.get(reader)!.has(post.author))
+}
 
 /** Whether the reader may open a post that is no repost. */
 export const maySee = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
@@ -256,8 +274,10 @@ export const maySee = (oracle: Oracle, reader: bigint, post: OraclePost): boolea
 
 /** Whether the reader's search looks at the post. Blocks and mutes apply to the results. */
 export const isSearchedFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
-  (isInGroup(post) && followsSource(oracle, reader, post)) ||
-  isWrittenFor(oracle, reader, post.visibility === "unlisted" ? { ...post, visibility: "private" } : post)
+  post.commentOn ?
+    post.author === reader :
+    (isInGroup(post) && followsSource(oracle, reader, post)) ||
+    isWrittenFor(oracle, reader, post.visibility === "unlisted" ? { ...post, visibility: "private" } : post)
 
 /** Whether the reader is notified of a post, because it mentions, answers or quotes them. */
 export const isNotified = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>

@@ -24,6 +24,7 @@ const settling: ReadonlyArray<readonly [Condition, ...Array<string>]> = [
   [PendingWork.accountBatches, "account-batches"],
   [PendingWork.newcomerReviews, "newcomer-reviews"],
   [PendingWork.accountRemovals, "account-removals"],
+  [PendingWork.pastLimits, "past-limits"],
   [PendingWork.inviterFollows, "inviter-follows"],
   [PendingWork.groupJoins, "group-joins"],
   [anyRow("mails"), "mail"],

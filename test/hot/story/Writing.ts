@@ -94,12 +94,16 @@ export const streams = async ({ fan, star }: Cast) => {
   }
 }
 
-export const starWrites = async ({ names: { viral }, settle, star }: Cast) => {
+export const starWrites = async ({ names: { viral }, otherFan, settle, star }: Cast) => {
   const path = `v1/statuses/${viral}`
   await star("POST v1/statuses", { status: `More of the #${hashtag}` })
   for (const verb of ["pin", "unpin"]) await star(`POST ${path}/${verb}`)
   await star(`PUT ${path}`, { status: `Did you see the #${hashtag}?`, poll: { options: pollOptions, expires_in: 600 } })
   await star(`PUT ${path}/interaction_policy`, { quote_approval_policy: "followers" })
   await star(`PATCH x/statuses/${viral}/custom`, { custom: { mood: "glad" } })
+  const { id } = await star("POST v1/statuses", { status: `Less of the #${hashtag}` })
+  await star(`PUT x/statuses/${id}/audience`, { visibility: "only_me" })
+  await otherFan(8)("POST x/audience/past", { visibility: "unlisted" })
+  await otherFan(8)("GET x/audience/past")
   await settle()
 }

@@ -7,6 +7,7 @@ import * as Feeds from "@rookery/domain/feeds/Feeds"
 import { contentTypes, formatNamed } from "@rookery/domain/formatting/Formats"
 import { displayNameMax, mediaDescriptionMax, mediaPerPostMax, noteMax } from "@rookery/domain/Limits"
 import * as ActivityTypes from "@rookery/domain/posts/ActivityTypes"
+import * as Audience from "@rookery/domain/posts/Audience"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import { ExternalId } from "@rookery/domain/posts/ExternalIds"
 import type { Parts } from "@rookery/domain/posts/Parts"
@@ -120,7 +121,7 @@ const visibility = {
   value: Values.oneOf(["public", "unlisted", "private"]),
   restrictsAudience: true,
   mostPrivate: "private",
-  of: (stored: Data["post" | "repost"]) => stored.visibility
+  of: (stored: Data["repost"]) => stored.visibility
 } as const
 
 const createdAt = { value: Values.time, column: "at" } as const
@@ -169,7 +170,12 @@ export const fields = {
     created_at: { ...createdAt, isRequired: true },
     in_reply_to: { value: postId, column: "other" },
     in_reply_to_author: { value: personId, column: "otherPerson" },
-    visibility,
+    visibility: {
+      ...visibility,
+      value: Values.oneOf(["public", "unlisted", "private", ...Audience.ownNames]),
+      mostPrivate: "only_me",
+      of: (post) => Audience.ownNameOf(Audience.of(post)) ?? post.visibility
+    },
     spoiler_text: { value: Values.text, of: (post) => post.spoiler },
     sensitive: { value: Values.flag, of: ({ sensitive, spoiler }) => sensitive || spoiler ? sensitive : undefined },
     language: { value: language, of: (post) => post.language },

@@ -5,6 +5,7 @@
 import * as PostText from "@rookery/domain/formatting/PostText"
 import { type AccountId, AppId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Audience from "@rookery/domain/posts/Audience"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as TerminalText from "@rookery/domain/text/TerminalText"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
@@ -194,7 +195,7 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     text,
     spoiler,
     sensitive: post.sensitive ?? spoiler !== "",
-    visibility: post.visibility ?? "public",
+    visibility: Audience.storedFor(post.visibility ?? "public"),
     language: languageOf(post.language ?? "") ?? null,
     mentions: PostText.namesOf({ text, parts }, options.host),
     replyTo: null,
@@ -209,6 +210,7 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     at,
     parent: referenceOf(staged),
     inheritsVisibility,
+    ...post.visibility === "comment" && { isComment: true },
     ...post.pictures !== undefined && { pictures: post.pictures },
     draft: PartsBlob.attach(draft, parts)
   }

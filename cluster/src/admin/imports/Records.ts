@@ -53,6 +53,7 @@ const valuesOf = (kind: Kind, given: Line, rules: Rules): Read<Line> => {
 /** Returns all that a post stores in its parts. */
 export const partsOf = (post: Fields.Line<"post">): Read<PartsBlob.PartsBlob | undefined> => {
   const changes: Line = { createdAt: post.created_at, externalId: post.id }
+  if (Audience.ownNames.some((name) => name === post.visibility)) changes.onlyMe = true
   for (const [name, { part }] of Fields.of("post")) if (part !== undefined) changes[part] = (post as Line)[name]
   return Result.flatMap(Parts.patchOf(changes), (patch) => PartsBlob.patched(undefined, patch))
 }
@@ -69,14 +70,16 @@ const withShortNames = (text: string): string =>
   TextTokens.withNames(text, (name) => Fields.isUsername(name) ? "x" : name)
 
 const problemOfPost = (post: Fields.Line<"post">, { app }: Rules): string | undefined => {
-  const { feeds = [], reply_policy = "everybody", text = "", visibility = "public" } = post
+  const { feeds = [], reply_policy = "everybody", text = "" } = post
+  const visibility = Audience.storedFor(post.visibility ?? "public")
   if (!hasContent(text, post.custom, post.pictures)) return "text: is empty"
   if (!TextLength.fitsInPost(withShortNames(text), postCharacters.max, post.spoiler_text)) {
     return `text: has more than ${postCharacters.max} characters`
   }
   const tooComplex = PostText.problemOf({ text, format: post.content_type })
   if (tooComplex !== undefined) return about("text", tooComplex)
-  const place = { audience: Audience.from(visibility, false), isReply: post.in_reply_to !== undefined }
+  // A line cannot be a message.
+  const place = { audience: Audience.from(visibility, "onlyMe"), isReply: post.in_reply_to !== undefined }
   if (!place.isReply && post.in_reply_to_author !== undefined) return "in_reply_to: it is missing"
   return causeOf(ReplyRules.storedPolicy(reply_policy, place), "reply_policy") ??
     causeOf(Feeds.partOf(app, Feeds.namesOf(feeds), visibility), "feeds") ?? causeOf(partsOf(post), "post")

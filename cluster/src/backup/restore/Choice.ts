@@ -43,7 +43,7 @@ export const refusal = ({ address, command, flags }: Request, situation: Situati
   const paragraphs = [
     `the database is not empty: ${server}. Nothing was changed.`,
     `The backup is ${duration(Math.max(0, now - Date.parse(createdAt)))} old. Going back to it loses all newer posts ` +
-    `and accounts, and undoes later deletions, blocks and changes of passwords. To go back, stop Rookery and run${condition}:`,
+    `and accounts, and undoes later deletions, narrowed audiences, blocks and changes of passwords. To go back, stop Rookery and run${condition}:`,
     line(command, address, { ...flags, replace: true, exact: true }),
     ...rookery === undefined ? ['With several datacenters or cells, "rookery bring-back" is not available.'] : [
       `To keep the server as it is, and only bring back what the staff, a command or an app has deleted since, ` +

@@ -93,8 +93,13 @@ export interface ReplicatedPost extends Sent {
   readonly link?: { readonly id: bigint; readonly host: string } | null
   /** The group that the post is in. */
   readonly group?: AccountId
-  /** Only with `group`: the people whom a post in a private group mentions. */
+  /** The root of a comment. */
+  readonly commentOn?: PostId
+  readonly onlyMe?: true
+  /** Only with one of these three: the people whom the post mentions without giving them access. */
   readonly groupMentions?: ReadonlyArray<AccountId>
+  /** Set once the author has narrowed the post: to the version that must cause no live events, or to 0. */
+  readonly narrowed?: number
   /**
    * Set for an imported post, which causes no notifications and no events in public streams.
    */
@@ -104,8 +109,14 @@ export interface ReplicatedPost extends Sent {
 /** The account whose followers get a post. */
 export const sourceOf = ({ author, group }: Pick<ReplicatedPost, "author" | "group">): AccountId => group ?? author
 
+export const markOf = ({ commentOn, group, onlyMe }: ReplicatedPost): Audience.Mark | undefined =>
+  group !== undefined ? "group" : onlyMe ? "onlyMe" : commentOn === undefined ? undefined : "comment"
+
 export const audienceOf = (post: ReplicatedPost): Audience.Audience =>
-  Audience.fromNumber(post.visibility, post.group !== undefined)
+  Audience.fromNumber(post.visibility, markOf(post))
+
+/** Whether this version comes from limiting all of an account's past posts. */
+export const isQuiet = ({ narrowed, version }: ReplicatedPost): boolean => narrowed === version
 
 /** The deletion of a post. If the owner no longer knows the author, `author` is the post's own id. */
 export interface ReplicatedTombstone extends Sent {

@@ -68,10 +68,10 @@ interface StoredPost {
   readonly recipients: ReadonlyArray<AccountId>
 }
 
-/** Returns the events for posts that are about to be deleted. */
+/** Returns the events for posts that are about to be deleted or narrowed. */
 export const deletionEventsOf = (
   sql: SqlClient.SqlClient,
-  ended: ReadonlyArray<ReplicatedTombstone>
+  ended: ReadonlyArray<ReplicatedPost | ReplicatedTombstone>
 ): Sql<ReadonlyArray<RemotePostEvent>> =>
   ended.length === 0 ? Effect.succeed([]) : Effect.map(
     sql<StoredPost>`

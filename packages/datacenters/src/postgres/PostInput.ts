@@ -1,15 +1,22 @@
 /** Passes the posts of other datacenters to a statement. */
+import { visibilities } from "@rookery/domain/posts/Post"
 import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import type { SqlClient, Statement } from "effect/sql"
-import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
+import { markOf, type ReplicatedPost } from "../messages/ReplicatedChange.ts"
 
 const withoutName = (id: bigint) => ({ id: String(id), username: "" })
 
+export const hasParts = (post: ReplicatedPost): boolean => (markOf(post) ?? post.narrowed) !== undefined
+
 /** The parts that SQL needs. The others arrive with the text. */
-const partsOf = ({ group, groupMentions = [] }: ReplicatedPost): string | null =>
-  group === undefined
-    ? null
-    : JSON.stringify({ group: String(group), groupMentions: groupMentions.map(withoutName) })
+const partsOf = (post: ReplicatedPost): string | null =>
+  !hasParts(post) ? null : JSON.stringify({
+    group: post.group?.toString(),
+    commentOn: post.commentOn?.toString(),
+    onlyMe: post.onlyMe,
+    groupMentions: markOf(post) && (post.groupMentions ?? []).map(withoutName),
+    narrowed: post.narrowed === undefined ? undefined : { to: visibilities[post.visibility] }
+  })
 
 /** A CTE `input` with the changes as columns. The usernames of mentioned people arrive later with the text. */
 export const inputOf = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>): Statement.Fragment => {

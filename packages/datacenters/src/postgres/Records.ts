@@ -1,5 +1,13 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
-import { groupOf, isInGroup, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
+import {
+  commentOn,
+  groupOf,
+  hasMark,
+  isComment,
+  isInGroup,
+  isMessageOrInPrivateGroup,
+  isOpenToFollowers
+} from "@rookery/store/posts/AudienceSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind } from "../gossip/GossipTypes.ts"
 import { kinds } from "../messages/ReplicatedChange.ts"
@@ -75,7 +83,10 @@ export const mentioned = (post: string): string =>
  */
 const keepersOf = (post: string) => ({
   askers: `ARRAY[home_of(${post}.reply_to), home_of(${post}.repost_of), home_of(${post}.conversation),
-    home_of(${groupOf(post)})] || ${mentioned(post)}
+    home_of(${groupOf(post)}), home_of(${commentOn(post)})] || ${mentioned(post)}
+    || ARRAY(SELECT home_of((m->>'id')::bigint) FROM jsonb_array_elements(${post}.parts -> 'groupMentions') m WHERE ${
+      isComment(post)
+    })
     || ARRAY(SELECT home_of(k.quoted) FROM quotes k WHERE k.post_id = ${post}.id)`,
   author: `CASE WHEN NOT ${isInGroup(post)} THEN ${post}.author END`
 })
@@ -87,8 +98,12 @@ const keepersIf = (condition: string, post: string) => ({
   askers: `CASE WHEN ${condition} THEN ${keepersOf(post).askers} ELSE ${mentioned(post)} END`
 })
 
-/** The state of the live post `r`. It shows where a process of an earlier version has dropped the group. */
-const liveState = `version + (${isInGroup("r")}::int::bigint << 32)`
+/**
+ * The state of the live post `r`. It shows where a process of an earlier version has dropped the group or the root, or
+ * has stored a version without its narrower visibility. Other posts have the same state as in 0.11.
+ */
+const liveState = `version + (${isInGroup("r")}::int::bigint << 32)
+  + (CASE WHEN ${isComment("r")} OR r.parts -> 'narrowed' IS NOT NULL THEN r.visibility ELSE 0 END::bigint << 33)`
 
 /** Live direct posts have a kind of their own. Their tombstones are compared here, with all datacenters. */
 const posts: Source["rows"] = (sql, { deletedAfter, from, to }) => {
@@ -102,9 +117,9 @@ const posts: Source["rows"] = (sql, { deletedAfter, from, to }) => {
   return sql`${columns} FROM posts r, (SELECT ${deletedAfter} AS tombstones_from) given WHERE id >= ${from} AND id < ${to}`
 }
 
-/** Posts of private groups are stored as direct posts. */
+/** Posts of private groups, comments and "only me" are stored as direct posts. */
 const direct: Source["rows"] = (sql, { from, to, withAllDirect }) => {
-  const reach = withAllDirect ? { reach: reaches.all } : keepersIf(isInGroup("r"), "r")
+  const reach = withAllDirect ? { reach: reaches.all } : keepersIf(hasMark("r"), "r")
   return sql`${select(sql, { ...reach, key: "id", state: liveState })}
       FROM posts r WHERE id >= ${from} AND id < ${to} AND ${sql.literal(isMessageOrInPrivateGroup())}
         AND deleted_at IS NULL`
@@ -162,7 +177,7 @@ const polls: Source["rows"] = (sql, { from, to, withAllDirect }) => {
     ...keepersOf("p"),
     key: "r.post_id",
     state: "r.version",
-    reach: `CASE WHEN p.id IS NOT NULL AND (${withAllDirect} OR ${isOpenToFollowers("p")} OR ${isInGroup("p")})
+    reach: `CASE WHEN p.id IS NOT NULL AND (${withAllDirect} OR ${isOpenToFollowers("p")} OR ${hasMark("p")})
       THEN ${reaches.keepers} END`
   })
   return sql`${columns} FROM polls r

@@ -39,6 +39,7 @@ const idNames = new Set([
   "conversation",
   "quoted",
   "group",
+  "commentOn",
   "follower",
   "followee",
   "account",

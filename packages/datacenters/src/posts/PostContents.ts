@@ -3,8 +3,10 @@
  * owner once for all readers. Contents that do not arrive in time stay absent and are requested again soon.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import type { Post } from "@rookery/domain/posts/Post"
+import { narrower, type Post } from "@rookery/domain/posts/Post"
 import type { PostSource } from "@rookery/front/read/RemotePosts"
 import * as Metrics from "@rookery/observe/Metrics"
 import { PostStore } from "@rookery/store/posts/PostStore"
@@ -40,15 +42,19 @@ export interface Completing {
   ) => Effect.Effect<Effect.Success<ReturnType<PostSource["byIds"]>>>
 }
 
-/** Adds the content to a post that was announced without content. Returns any other post unchanged. */
+/**
+ * Adds the content to a post that was announced without content. Returns any other post unchanged. Either may be from
+ * after a narrowing that the other does not know, so the narrower audience holds.
+ */
 export const withContent = (
   announced: Post,
   { language, media, mentions, parts, spoiler, text, version }: Omit<PostContent, "id">
 ): Post => {
   const { absent, ...post } = announced
-  return absent === true
-    ? PartsBlob.attach({ ...post, language, media, mentions, spoiler, text, version }, parts)
-    : announced
+  if (absent !== true) return announced
+  const visibility = narrower(post.visibility, Parts.narrowedTo(parts) ?? "public")
+  const readers = Audience.isOnlyMe(Audience.of(post)) ? [] : mentions
+  return PartsBlob.attach({ ...post, language, media, mentions: readers, spoiler, text, version, visibility }, parts)
 }
 
 type Found = ReadonlyMap<PostId, CachedContent>

@@ -144,18 +144,19 @@ BEGIN
     (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
 END $$;
 
--- Returns the group of a post, and the people whom it mentions in a private one, as they are sent.
+-- Returns the parts that decide a post's audience, as they are sent.
 CREATE FUNCTION gossip_group(parts jsonb) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$
 BEGIN
-  IF parts -> 'group' IS NULL THEN RETURN '{}'; END IF;
-  RETURN jsonb_build_object('group', parts -> 'group',
-    'groupMentions', jsonb_path_query_array(parts, '$.groupMentions[*].id'));
+  IF parts IS NULL THEN RETURN '{}'; END IF;
+  RETURN jsonb_strip_nulls(jsonb_build_object('group', parts -> 'group', 'commentOn', parts -> 'commentOn', 'onlyMe', parts -> 'onlyMe',
+    'groupMentions', CASE WHEN has_audience_mark(parts) THEN jsonb_path_query_array(parts, '$.groupMentions[*].id') END,
+    'narrowed', CASE WHEN parts -> 'narrowed' IS NOT NULL THEN coalesce(parts #> '{narrowed,quietVersion}', '0') END));
 END $$;
 
--- Returns the datacenters that get a post. Those of a private group go to all others.
+-- Returns the datacenters that get a post. Those of a private group, comments and "only me" go to all others.
 CREATE FUNCTION gossip_recipients(visibility smallint, mentions jsonb, parts jsonb)
 RETURNS SETOF smallint LANGUAGE sql STABLE AS $$
   SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
   UNION ALL
-  SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own
+  SELECT number FROM gossip_datacenters WHERE is_message_or_in_private_group(visibility) AND has_audience_mark(parts) AND NOT own
 $$;

@@ -3,11 +3,13 @@
  * it is in their cache. Replication must be on, so that they learn the result.
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Narrowing from "@rookery/domain/posts/Narrowing"
 import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { AccountStore, usernameKey } from "@rookery/store/accounts/AccountStore"
 import { inline, int8s } from "@rookery/store/db/Statement"
+import { narrow } from "@rookery/store/posts/audience/Narrowing"
 import { removeReposts } from "@rookery/store/posts/PostChanges"
 import { republish } from "@rookery/store/posts/PostPublish"
 import { PostStore } from "@rookery/store/posts/PostStore"
@@ -97,6 +99,8 @@ export const adoptPosts = Effect.fnUntraced(
     const adopt = Effect.fnUntraced(function*(copy: ReplicatedPost) {
       const content = contents.get(copy.id)
       if (!versions.has(copy.id)) return (yield* publishAgain(sql, copy, content)) ? "postsRecovered" : "postsLost"
+      const target = Narrowing.targetOf(copy.visibility)
+      if (target !== undefined) yield* narrow(sql, copy.author, [copy.id], target, true)
       if (content !== undefined) yield* editAgain(copy, content)
       yield* supersede(sql, copy)
       return content === undefined ? "editsLost" : "editsRecovered"

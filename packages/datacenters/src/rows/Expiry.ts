@@ -49,7 +49,7 @@ const reasons = [
     AND n.object = p.id AND n.from_account = p.author WHERE f.followee = coalesce(${
       groupOf("p")
     }, p.author) AND f.active AND f.notify`),
-  "p.id::text IN (SELECT v #>> '{}' FROM scheduled_posts, LATERAL (VALUES (draft->'replyTo'), ((draft->>'parts')::jsonb->'quote')) AS d (v) WHERE jsonb_typeof(v) = 'string')"
+  "p.id::text IN (SELECT v #>> '{}' FROM scheduled_posts, LATERAL (VALUES (draft->'replyTo'), ((draft->>'parts')::jsonb->'quote'), ((draft->>'parts')::jsonb->'commentOn')) AS d (v) WHERE jsonb_typeof(v) = 'string')"
 ]
 
 /** A row whose content is here is the only copy, also if a wrong topology calls it remote. */

@@ -66,6 +66,8 @@ const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed
  */
 const concernsUs = (datacenters: Datacenters, retention: Retention.Retention, post: ReplicatedPost): boolean =>
   post.mentions.some((id) => isOwn(datacenters, id)) ||
+  (post.commentOn !== undefined &&
+    [post.commentOn, ...post.groupMentions ?? []].some((id) => isOwn(datacenters, id))) ||
   [post.replyTo, post.repostOf, post.conversation, post.quoted ?? null, post.group ?? null].some((id) =>
     id !== null && !Retention.isAsked(datacenters, retention, id)
   )

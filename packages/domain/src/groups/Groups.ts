@@ -49,7 +49,7 @@ export const of: (post: Pick<Post, "parts">) => AccountId | null = Parts.groupOf
 /** Whether an account is a person's, and not a group's. Only people count as members, sign-ups or active users. */
 export const isPerson = (account: { readonly isGroup?: boolean }): boolean => account.isGroup !== true
 
-/** The people whom a text links to. In a private group they are a part, since a mention would let them read the post. */
+/** The people whom a text links to. They are a part wherever a mention must not let them read the post. */
 export const linkedPeople = (post: Pick<Post, "mentions" | "parts">): ReadonlyArray<Mention> =>
   post.parts === undefined || post.mentions.length > 0 ? post.mentions : Parts.read(post.parts).groupMentions ?? []
 

@@ -1,8 +1,9 @@
 /**
- * Who may see a post. Its visibility alone does not say: a private group's post is stored and sent as `direct`, since
- * code that knows no groups shows a direct post without mentions only to its author. Only this module reads that
- * encoding, and `store/posts/AudienceSql.ts` in SQL. VisibilityRules.ts adds the viewer.
+ * Who may see a post. Its visibility alone does not say: a private group's post, a comment and "only me" are stored and
+ * sent as `direct` with a part, since code that ignores the part shows a direct post without mentions only to its author.
+ * Only this module reads that encoding, and `store/posts/AudienceSql.ts` in SQL. VisibilityRules.ts adds the viewer.
  */
+import type { PostId } from "../ids/Ids.ts"
 import * as Parts from "./Parts.ts"
 import { type Post, visibilities, type Visibility } from "./Post.ts"
 
@@ -17,9 +18,15 @@ export type Audience =
   | "unlistedInGroup"
   /** The group's members of the moment. Neither writing the post nor being mentioned in it gives access. */
   | "privateGroup"
+  /** Its author, and whoever may read its root now (Comments.ts). Being mentioned in it gives no access. */
+  | "comment"
+  | "onlyMe"
+
+/** Which of its parts decides a post's audience, together with the visibility. */
+export type Mark = "group" | "comment" | "onlyMe"
 
 interface Traits {
-  readonly readers: "anyone" | "followers" | "mentioned" | "members"
+  readonly readers: "anyone" | "followers" | "mentioned" | "members" | "ofRoot" | "author"
   readonly isPublic: boolean
   readonly deliveredTo: "followers" | "members" | "nobody"
   readonly shownAs: Visibility
@@ -32,14 +39,17 @@ const traits: Readonly<Record<Audience, Traits>> = {
   message: { readers: "mentioned", isPublic: false, deliveredTo: "nobody", shownAs: "direct" },
   publicInGroup: { readers: "anyone", isPublic: true, deliveredTo: "members", shownAs: "public" },
   unlistedInGroup: { readers: "anyone", isPublic: false, deliveredTo: "members", shownAs: "unlisted" },
-  privateGroup: { readers: "members", isPublic: false, deliveredTo: "members", shownAs: "private" }
+  privateGroup: { readers: "members", isPublic: false, deliveredTo: "members", shownAs: "private" },
+  comment: { readers: "ofRoot", isPublic: false, deliveredTo: "nobody", shownAs: "private" },
+  onlyMe: { readers: "author", isPublic: false, deliveredTo: "nobody", shownAs: "direct" }
 }
 
-/** The visibility with which a private group's post is stored and sent. */
-export const storedInPrivateGroup: Visibility = "direct"
+/** The visibility with which a private group's post, a comment and "only me" are stored and sent. */
+export const storedWithMark: Visibility = "direct"
 
-/** For callers that know already whether the post is in a group. Allocates nothing. */
-export const from = (visibility: Visibility, isInGroup: boolean): Audience => {
+/** For callers that know the mark already. Allocates nothing. */
+export const from = (visibility: Visibility, mark: Mark | undefined): Audience => {
+  const isInGroup = mark === "group"
   switch (visibility) {
     case "public":
       return isInGroup ? "publicInGroup" : "public"
@@ -48,17 +58,29 @@ export const from = (visibility: Visibility, isInGroup: boolean): Audience => {
     case "private":
       return isInGroup ? "privateGroup" : "followers"
     case "direct":
-      return isInGroup ? "privateGroup" : "message"
+      return isInGroup ? "privateGroup" : mark ?? "message"
   }
 }
 
 /** The same for the number in a row or a message. One that only a later version knows is the narrowest. */
-export const fromNumber = (visibility: number, isInGroup: boolean): Audience =>
-  from(visibilities[visibility] ?? "direct", isInGroup)
+export const fromNumber = (visibility: number, mark: Mark | undefined): Audience =>
+  from(visibilities[visibility] ?? "direct", mark)
+
+type Stored = Pick<Post, "parts" | "visibility">
+
+/** The root of a comment. Null for other posts. */
+export const commentOn = ({ parts, visibility }: Stored): PostId | null =>
+  visibility === storedWithMark && parts !== undefined ? Parts.read(parts).commentOn ?? null : null
+
+export const markOf = (post: Stored): Mark | undefined => {
+  if (Parts.groupOf(post) !== null) return "group"
+  if (post.visibility !== storedWithMark || post.parts === undefined) return undefined
+  const parts = Parts.read(post.parts)
+  return parts.onlyMe ? "onlyMe" : parts.commentOn === undefined ? undefined : "comment"
+}
 
 /** The audience of a post or a draft. */
-export const of = (post: Pick<Post, "parts" | "visibility">): Audience =>
-  from(post.visibility, Parts.groupOf(post) !== null)
+export const of = (post: Stored): Audience => from(post.visibility, markOf(post))
 
 /** Whether everybody may read the post, also without signing in. */
 export const isOpen = (audience: Audience): boolean => traits[audience].readers === "anyone"
@@ -71,6 +93,14 @@ export const isFollowersOnly = (audience: Audience): boolean => traits[audience]
 export const isMessage = (audience: Audience): boolean => traits[audience].readers === "mentioned"
 
 export const isPrivateGroup = (audience: Audience): boolean => traits[audience].readers === "members"
+
+export const isComment = (audience: Audience): boolean => traits[audience].readers === "ofRoot"
+
+export const isOnlyMe = (audience: Audience): boolean => traits[audience].readers === "author"
+
+/** Whether its mentions give no access, and so are stored in the part `groupMentions`. */
+export const keepsMentionsApart = (audience: Audience): boolean =>
+  isPrivateGroup(audience) || isComment(audience) || isOnlyMe(audience)
 
 /** Whether every follower of the author may read it, so that it can be on the author's profile. */
 export const isOpenToFollowers = (audience: Audience): boolean => isOpen(audience) || isFollowersOnly(audience)
@@ -87,3 +117,17 @@ export const shownAs = (audience: Audience): Visibility => traits[audience].show
 
 /** Whether a visibility that a client sends or gets stands for a direct message. Not for one that is stored. */
 export const meansMessage = (shown: string): boolean => shown === traits.message.shownAs
+
+/** The names in the API and in imports for the audiences that Mastodon lacks. */
+export const ownNames = ["comment", "only_me"] as const
+export type OwnName = (typeof ownNames)[number]
+
+/** What an author can ask for in place of a visibility. */
+export const choices = [...visibilities, ...ownNames] as const
+export type Choice = (typeof choices)[number]
+
+export const ownNameOf = (audience: Audience): OwnName | undefined =>
+  isComment(audience) ? "comment" : isOnlyMe(audience) ? "only_me" : undefined
+
+export const storedFor = (choice: Choice): Visibility =>
+  choice === "comment" || choice === "only_me" ? storedWithMark : choice

@@ -9,6 +9,7 @@ import { Card } from "../links/Card.ts"
 import { ActivityType } from "./ActivityTypes.ts"
 import * as CustomFields from "./CustomFields.ts"
 import * as PartsBlob from "./PartsBlob.ts"
+import { Visibility } from "./Post.ts"
 
 /**
  * One line for each field, as in `Schema.Struct`. Every field is optional by itself: do not use `Schema.optionalKey`.
@@ -19,6 +20,8 @@ const fields = {
   activityType: ActivityType,
   /** The preview of a link. The server sets it after publishing. */
   card: Card,
+  /** For a comment, the post whose readers may read it (Audience.ts). It never changes. SQL reads it too. */
+  commentOn: PostId,
   /** When the post was written, in milliseconds since 1970, if its id does not say: it is imported, or ids ran ahead. */
   createdAt: Schema.Int,
   /** An app's custom fields, as the text of a JSON object (CustomFields.ts). */
@@ -31,10 +34,14 @@ const fields = {
   format: Schema.Literal("markdown"),
   /** The group that the post is in. It never changes. SQL reads it too (store/posts/AudienceSql.ts). */
   group: AccountId,
-  /** The people whom a post in a private group mentions. Unlike `Post.mentions`, they get no access by it. */
+  /** Whom a comment, "only me" or a private group's post mentions. Unlike `Post.mentions`, it gives no access. */
   groupMentions: Schema.Array(Schema.Struct({ id: AccountId, username: Schema.String })),
   /** The replies that the author has hidden from the thread that begins with this post. */
   hiddenReplies: Schema.Array(PostId),
+  /** The visibility that the author has given the published post. store/posts/audience/Narrowing.ts writes and reads more keys. */
+  narrowed: Schema.Struct({ to: Visibility }),
+  /** Only the author may read the post (Audience.ts). It is never removed. SQL reads it too. */
+  onlyMe: Schema.Literal(true),
   /** The post that this one quotes. It never changes. */
   quote: PostId,
   /** Who may quote this post besides its author. Without it, everybody may. */
@@ -113,3 +120,7 @@ export const dated = <A extends { readonly parts?: PartsBlob.PartsBlob }>(
 /** The group of a post or a draft. Parses only parts that may have one. */
 export const groupOf = ({ parts }: { readonly parts?: PartsBlob.PartsBlob }): AccountId | null =>
   parts?.includes('"group":') === true ? read(parts).group ?? null : null
+
+/** The visibility to which a post was narrowed. Parses only parts that may have one. */
+export const narrowedTo = (blob: PartsBlob.PartsBlob | undefined): Visibility | undefined =>
+  blob?.includes('"narrowed":') === true ? read(blob).narrowed?.to : undefined

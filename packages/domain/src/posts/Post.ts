@@ -7,13 +7,16 @@ import * as PartsBlob from "./PartsBlob.ts"
 
 /**
  * The names are those of the client API. The database stores the index, so never reorder these. Who may see a post also
- * depends on its group: ask Audience.ts.
+ * depends on its parts: ask Audience.ts.
  */
 export const visibilities = ["public", "unlisted", "private", "direct"] as const
 export const Visibility = Schema.Literals(visibilities)
 export type Visibility = typeof Visibility.Type
 
 export const visibilityNumber = (visibility: Visibility): number => visibilities.indexOf(visibility)
+
+export const narrower = (one: Visibility, other: Visibility): Visibility =>
+  visibilityNumber(other) > visibilityNumber(one) ? other : one
 
 /** A post that a person wants to publish. With `repostOf` it is a repost, which has no text of its own. */
 export const PostDraft = Schema.Struct({

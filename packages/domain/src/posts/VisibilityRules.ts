@@ -70,6 +70,10 @@ export interface ViewedGroup {
  */
 export interface ViewedPost {
   readonly visibility: Visibility
+  /** `group` below makes it a group's post, whatever this says. */
+  readonly mark?: Audience.Mark | undefined
+  /** The root of a comment, unless it is deleted. */
+  readonly root?: ViewedPost | undefined
   /** The language without its region, such as `en`. Null or missing if the post names none. */
   readonly language?: string | null
   readonly disabled: boolean
@@ -96,7 +100,7 @@ export type HidingRule =
   | "author_suspended"
   /** The viewer and the author have a block between them, or the viewer blocks the group. */
   | "blocked"
-  /** The post is only for followers or for the people whom it mentions. */
+  /** The post is only for followers, the people whom it mentions, the readers of its root, or its author. */
   | "visibility"
   | "group_suspended"
   /** The viewer is not in the post's group, which is private or does not belong in their own timelines. */
@@ -111,8 +115,8 @@ export type HidingRule =
   | "language"
   | "reposts_off"
 
-const audienceOf = ({ group, visibility }: ViewedPost): Audience.Audience =>
-  Audience.from(visibility, group !== undefined)
+const audienceOf = ({ group, mark, visibility }: ViewedPost): Audience.Audience =>
+  Audience.from(visibility, group === undefined ? mark : "group")
 
 /**
  * In their own group, moderators see everything, whoever blocks or mutes whom. `isNamed`: they opened this very post.
@@ -125,6 +129,11 @@ const oversees = ({ group }: ViewedPost, isNamed: boolean): boolean =>
 const mutesGroupOf = ({ group, relationship }: ViewedPost): boolean =>
   group?.relationship.mutes === true && group.isVisited !== true && !relationship.self
 
+/** A root counts as at most followers-only, since a restored backup can make it public again. */
+const readsCommentsOn = (root: ViewedPost | undefined): boolean =>
+  root !== undefined && forbiddenBy(root, false) === undefined &&
+  (root.relationship.self || root.relationship.follows || root.mentioned)
+
 /** Returns the rule that forbids the viewer to see the post anywhere. Undefined if they may see it. */
 const forbiddenBy = (post: ViewedPost, isNamed: boolean): HidingRule | undefined => {
   const { disabled, group, mentioned, relationship } = post
@@ -135,6 +144,8 @@ const forbiddenBy = (post: ViewedPost, isNamed: boolean): HidingRule | undefined
   if (Audience.isPrivateGroup(audience) && group?.relationship.follows !== true) return "not_member"
   if (relationship.self) return undefined
   if (group?.isBlocked === true || (relationship.blocked && !oversees(post, isNamed))) return "blocked"
+  if (Audience.isOnlyMe(audience)) return "visibility"
+  if (Audience.isComment(audience)) return readsCommentsOn(post.root) ? undefined : "visibility"
   if (Audience.isMessage(audience)) return mentioned ? undefined : "visibility"
   return Audience.isFollowersOnly(audience) && !mentioned && !relationship.follows ? "visibility" : undefined
 }
@@ -179,7 +190,7 @@ const unwantedInOwnBy = (
 /** The server offers posts of a limited account only to its followers. Messages and private groups are not offers. */
 const isWithheld = (post: ViewedPost): boolean =>
   post.limited === true && !post.relationship.self && !post.relationship.follows &&
-  Audience.isOpenToFollowers(audienceOf(post))
+  (Audience.isOpenToFollowers(audienceOf(post)) || Audience.isComment(audienceOf(post)))
 
 /** Returns the rule by which the viewer does not want the post in this context, although they may see it. */
 const unwantedBy = (

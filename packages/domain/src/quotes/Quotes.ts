@@ -29,12 +29,12 @@ export const mayQuote = (
   visibility: Visibility,
   { follows, self }: Pick<Relationship, "follows" | "self">
 ): boolean =>
-  Audience.isOpenToFollowers(Audience.from(visibility, false)) &&
+  Audience.isOpenToFollowers(Audience.from(visibility, undefined)) &&
   Policies.admits(policy === "public" ? "everybody" : policy, { self, follows, mentioned: false })
 
 /** The quote of a followers-only post is at most followers-only. */
 export const visibilityOf = (wanted: Visibility, quoted: Visibility): Visibility =>
-  Audience.isFollowersOnly(Audience.from(quoted, false)) && isVisibleToAnyone(wanted) ? "private" : wanted
+  Audience.isFollowersOnly(Audience.from(quoted, undefined)) && isVisibleToAnyone(wanted) ? "private" : wanted
 
 /** The names are those of the client API. Only `accepted` and `muted_account` come with the quoted post. */
 export const quoteStates = [

@@ -17,7 +17,9 @@ export const features = {
   /** 0.11 chooses a runner for each origin that it repairs from. */
   repairOnOneRunner: 8,
   /** 0.11 gives all posts and pictures the machine number of its process, and its secrets have none. */
-  accountMachines: 8
+  accountMachines: 8,
+  /** 0.11 shows a comment only to its author, and keeps a narrowed post of another datacenter as wide as it was. */
+  audiences: 8
 } as const
 
 export type Feature = keyof typeof features

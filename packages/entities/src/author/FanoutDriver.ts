@@ -186,7 +186,16 @@ export const deliverRemote = (
     )
   })
 
-/** Delivers a new post or an edit to everybody who gets it. */
+const isNarrowing = ({ task }: Task): boolean => task._tag === "Edited" && task.narrowedFrom !== undefined
+
+/** Takes a post that is now for its author alone out of the followers' home timelines and lists. */
+const withdraw = (runner: Needs, state: AuthorState.AuthorState, row: Task, id: PostId) =>
+  Effect.andThen(
+    runner.postEvent("delete", { id, author: state.account }),
+    deliverToFollowers(runner, state, row.progress, id, "remove")
+  )
+
+/** Delivers a new post or an edit to everybody who gets it. Followers who have lost the post get its removal. */
 const deliverPost = (runner: Needs, state: AuthorState.AuthorState, row: Task, postId: PostId, change?: "edit") =>
   Effect.flatMap(runner.readPost(postId), (post) => {
     // The post is deleted, or is an old remote post without a row. Fronts decide who gets such an edit.
@@ -199,6 +208,7 @@ const deliverPost = (runner: Needs, state: AuthorState.AuthorState, row: Task, p
     return runAll([
       ...isForOwnWindow ? [toOwnWindow(runner, state, kinds[change ?? "push"], postId)] : [],
       ...isDeliveredBy(post, state.account) ? [deliverToFollowers(runner, state, row.progress, postId, change)] : [],
+      ...isNarrowing(row) && !isDeliveredBy(post, state.account) ? [withdraw(runner, state, row, postId)] : [],
       ...isOwn ? [toPublicTimelines(runner, row, post)] : []
     ])
   })
@@ -213,7 +223,7 @@ const deliverRemoval = (
   const { postId, visibility } = task
   const own = toOwnWindow(runner, state, kinds.remove, postId)
   // Rows that earlier versions wrote for posts of other datacenters have no visibility.
-  return visibility === null || Audience.reachesFollowers(Audience.fromNumber(visibility, false))
+  return visibility === null || Audience.reachesFollowers(Audience.fromNumber(visibility, undefined))
     ? Effect.andThen(
       runner.postEvent("delete", { id: postId, author: state.account }, parentsOf(task)),
       runAll([own, deliverToFollowers(runner, state, row.progress, postId, "remove")])
@@ -223,9 +233,14 @@ const deliverRemoval = (
 
 /**
  * A post's actor sends the live event of a change before it hands the row over. If a sweeper has claimed the row, the
- * actor may have ended first, or missed the response to its commit (I9). Remote edits have no visibility.
+ * actor may have ended first, or missed the response to its commit (I9). Remote edits have no visibility. The event
+ * of a narrowing is sent only here.
  */
 const repeatLiveEvent = (runner: Needs, author: AccountId, { attempts = 0, task }: Task) => {
+  if (task._tag === "Edited" && task.visibility !== null && task.narrowedFrom !== undefined) {
+    const wasPublic = Audience.isPublic(Audience.fromNumber(task.narrowedFrom, undefined))
+    return wasPublic ? runner.streamChange("narrow", author, task.postId) : Effect.void
+  }
   if (attempts === 0) return Effect.void
   if (task._tag === "Edited" && task.visibility !== null) return runner.streamChange("edit", author, task.postId)
   if (task._tag === "Removed" && task.repostOf === null) return runner.streamChange("delete", author, task.postId)

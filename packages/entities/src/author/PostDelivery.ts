@@ -26,7 +26,11 @@ export interface PostDelivery {
   /** Loads the current version of a post. Calls are batched. Undefined if the post was deleted. */
   readonly readPost: (id: PostId) => Effect.Effect<Post | undefined, StoreError>
   /** Sends a change of a local author's post to the streams of public timelines, hashtags and conversations. */
-  readonly streamChange: (kind: "edit" | "delete", author: AccountId, id: PostId) => Effect.Effect<void, StoreError>
+  readonly streamChange: (
+    kind: "edit" | "delete" | "narrow",
+    author: AccountId,
+    id: PostId
+  ) => Effect.Effect<void, StoreError>
 }
 
 const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) =>
@@ -68,7 +72,13 @@ export const make = (
       streamChange: (kind, author, id) =>
         Effect.flatMap(
           posts.ofLocalAuthor(author, id),
-          (post) => post === undefined ? Effect.void : PostEvents.send(bus, posts, kind, post)
+          (post) => {
+            if (post === undefined) return Effect.void
+            // For the streams that had it while it was public, a narrowed post is gone.
+            return kind === "narrow"
+              ? PostEvents.send(bus, posts, "delete", { ...post, visibility: "public" })
+              : PostEvents.send(bus, posts, kind, post)
+          }
         )
     } satisfies PostDelivery
   })

@@ -9,6 +9,7 @@ import * as Limits from "@rookery/domain/Limits"
 import * as Media from "@rookery/domain/media/Media"
 import * as Poll from "@rookery/domain/polls/Poll"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
+import * as Narrowing from "@rookery/domain/posts/Narrowing"
 import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { parentsOf, type Post } from "@rookery/domain/posts/Post"
@@ -202,6 +203,22 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           return written?.post
         })
 
+      const narrow = (by: AccountId, target: Narrowing.Target) =>
+        Effect.gen(function*() {
+          const before = yield* owned(by)
+          if (before.absent === true) return yield* Effect.fail(gone)
+          const code = Narrowing.refusalOf(before, target)
+          if (code !== undefined) {
+            return yield* Effect.fail(refused(`Validation failed: ${Narrowing.refusals[code]}`, code))
+          }
+          const outboxId = yield* posts.narrow(by, id, target)
+          // The post may no longer count among the replies of its parent.
+          yield* runner.interacted([id, ...parentsOf(before)], [])
+          if (outboxId !== undefined) yield* driveLater(by, outboxId)
+          OutboxSweeper.wake(runner)
+          return yield* load
+        })
+
       const removeNow = (act?: AuditInfo) =>
         Effect.gen(function*() {
           const written = yield* posts.remove(id, act)
@@ -257,6 +274,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         Edit: ({ headers, payload: { basedOn, by, ...change } }) =>
           exclusively(StaleVersions.retry(editOnce(by, { ...change, ticket: ticketOf(headers) }, basedOn))),
         SetParts: ({ headers, payload }) => exclusively(StaleVersions.retry(setPartsOnce(payload, ticketOf(headers)))),
+        Narrow: ({ payload }) => exclusively(narrow(payload.by, payload.target)),
         Delete: ({ payload }) => exclusively(remove(payload), true),
         Moderate: ({ payload }) => exclusively(moderate(payload), true),
         SetLike: ({ headers, payload }) =>

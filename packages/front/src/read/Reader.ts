@@ -46,7 +46,7 @@ export interface Reader {
    * cannot answer now.
    */
   readonly one: (viewer: Account | undefined, id: bigint) => Effect.Effect<Hydrated, ApiError | StoreError>
-  /** Like `one`, before a write that refers to the post: it has a row afterwards, and so has the post that it reposts. */
+  /** Like `one`, before a write that refers to the post: it has a row afterwards, and so has its original or its root. */
   readonly toActOn: Reader["one"]
   /** Fails with 403 and the reason if the viewer may see the post, but not act on it. */
   readonly checkAct: (viewer: Account, item: Hydrated) => Effect.Effect<void, ApiError | StoreError>
@@ -262,10 +262,12 @@ export const make = (
           : Effect.succeed(item)
     )
 
-  const keep = ({ inner, rendered }: Hydrated) =>
-    inner === undefined
+  const keep = ({ inner, rendered, root }: Hydrated) => {
+    const target = inner ?? root
+    return target === undefined
       ? owners.keep(rendered.id)
-      : Effect.andThen(owners.keep(rendered.id), owners.keep(inner.rendered.id))
+      : Effect.andThen(owners.keep(rendered.id), owners.keep(target.rendered.id))
+  }
 
   return {
     visible,

@@ -102,6 +102,8 @@ const hasSource = ({ blocksAndMutes, readsRepliesTo, viewer }: Viewpoint, item: 
 /** A class, since an object literal would make new functions for its getters each time. */
 class ViewedPost implements VisibilityRules.ViewedPost {
   readonly visibility: VisibilityRules.ViewedPost["visibility"]
+  readonly mark: Audience.Mark | undefined
+  readonly root: ViewedPost | undefined
   readonly disabled: boolean
   readonly limited: boolean
   readonly mentioned: boolean
@@ -116,6 +118,8 @@ class ViewedPost implements VisibilityRules.ViewedPost {
     const { blocksAndMutes, readsRepliesTo, viewer } = viewpoint
     const { author: { row }, rendered } = item
     this.visibility = rendered.visibility
+    this.mark = rendered.mark
+    this.root = item.root && new ViewedPost(viewpoint, item.root)
     this.disabled = isSuspendedFor(viewer, row)
     this.limited = row.limited === true
     this.mentioned = viewer !== undefined && isMentioned(viewer, item)
@@ -168,10 +172,10 @@ export const isShown = (context: VisibilityRules.DisplayContext, viewpoint: View
   return isPlain || hiddenBy(context, viewpoint, item) === undefined
 }
 
-/** Local numbers of the author and the group of a post and, if it is a repost, of the reposted post. */
-export const authorsOf = ({ author, group, inner }: Hydrated): Array<number> =>
-  inner !== undefined
-    ? [author.row.no, ...authorsOf(inner)]
+/** Local numbers of the author and the group of a post and, if it has one, of the reposted post or the root. */
+export const authorsOf = ({ author, group, inner, root }: Hydrated): Array<number> =>
+  inner !== undefined || root !== undefined
+    ? [author.row.no, ...authorsOf(inner ?? root!)]
     : group === undefined
     ? [author.row.no]
     : [author.row.no, group.row.no]
@@ -181,11 +185,12 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
   if (Audience.isFollowersOnly(audienceOf(item)) && row.id !== viewer.id && !isMentioned(viewer, item)) {
     authors.push(row.id)
   }
+  if (item.root !== undefined && row.id !== viewer.id) authors.push(item.root.author.row.id)
   if (item.inner !== undefined) addPrivate(viewer, item.inner, authors)
 }
 
 /**
- * Loads which authors the viewer follows, only for authors of private posts, and for limited ones and groups where that
+ * Loads which authors the viewer follows, only for authors of private posts and of roots, and for limited ones and groups where that
  * matters. While Postgres is unavailable, the cached followees are used instead.
  */
 const followsAmong = (
@@ -197,7 +202,7 @@ const followsAmong = (
   const authors: Array<AccountId> = []
   for (const item of items) if (item !== undefined) addPrivate(viewer, item, authors)
   if (context === "offered") {
-    for (const item of items) if (item !== undefined && !isPromoted(item)) authors.push(item.author.row.id)
+    for (const item of items) if (item?.author.row.limited === true) authors.push(item.author.row.id)
   }
   if (context !== "home") {
     for (const item of items) {
@@ -368,7 +373,7 @@ export const mayReceive = (
     (bits) =>
       Effect.map(repliesReadBy({ blocksAndMutes }, viewer, bits, [item], "home"), (reads) => {
         const author = item.author.row.id
-        // The event may have come through a hashtag.
+        // The event may have come through a hashtag, before the post was narrowed or its author limited.
         if (
           item.group === undefined && !isPromoted(item) && bits.tags !== undefined && author !== viewer.id &&
           !reads(author)

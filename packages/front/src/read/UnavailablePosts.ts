@@ -14,7 +14,7 @@ export interface UnavailablePosts {
   readonly has: (id: bigint) => boolean
   /** Records the outcome of a load: `unavailable` lists those of the `asked` posts that could not be loaded. */
   readonly record: (asked: ReadonlyArray<bigint>, unavailable: ReadonlyArray<bigint>) => void
-  /** Records a repost. It is unavailable for as long as the reposted post is. */
+  /** Records a repost or a comment. It is unavailable for as long as the reposted post or the root is. */
   readonly recordRepost: (id: bigint, target: bigint) => void
 }
 

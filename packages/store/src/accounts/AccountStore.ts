@@ -125,6 +125,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         default_privacy = coalesce(${change.defaultPrivacy ?? null}, default_privacy),
         default_sensitive = coalesce(${change.defaultSensitive ?? null}, default_sensitive),
         default_quote_policy = coalesce(${change.defaultQuotePolicy ?? null}, default_quote_policy),
+        replies_as_comments = coalesce(${change.repliesAsComments ?? null}, replies_as_comments),
         indexable = coalesce(${change.indexable ?? null}, indexable),
         hide_collections = coalesce(${change.hideCollections ?? null}, hide_collections),
         show_media = coalesce(${change.showMedia ?? null}, show_media),

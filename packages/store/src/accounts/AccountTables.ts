@@ -11,8 +11,8 @@ export const accountTables: Tables = {
       { columns: "username email", move: "otherStep", download: "profile.json" },
       {
         columns: `display_name note locked bot discoverable fields default_privacy:privacy
-          default_sensitive:sensitive default_language:language default_quote_policy:quote_policy avatar
-          header indexable hide_collections show_media show_media_replies show_featured avatar_description
+          default_sensitive:sensitive default_language:language default_quote_policy:quote_policy
+          replies_as_comments avatar header indexable hide_collections show_media show_media_replies show_featured avatar_description
           header_description attribution_domains custom`,
         move: "copied",
         download: "profile.json"

@@ -64,6 +64,8 @@ export interface AccountRow extends ProfileSettings, Restricted, Roles.Stored {
   readonly defaultLanguage: string | null
   /** Public if it is missing. */
   readonly defaultQuotePolicy?: QuotePolicy
+  /** Whether a followers-only reply to a post that takes comments becomes a comment. */
+  readonly repliesAsComments?: boolean
   /** Object keys of the pictures (domain/media/Media.ts). */
   readonly avatar: string | null
   readonly header: string | null
@@ -149,6 +151,7 @@ export type ProfileChange = Partial<
     | "defaultSensitive"
     | "defaultLanguage"
     | "defaultQuotePolicy"
+    | "repliesAsComments"
   >
 >
 

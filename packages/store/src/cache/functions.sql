@@ -237,16 +237,22 @@ CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FO
 CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW
   WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account');
 
--- Logs a follower who gains or loses access to posts of which they were notified: a group's, or followers-only ones.
--- Only the newest 500 notifications of each kind are searched. Fronts drop the count after any follow.
+-- Logs a follower who gains or loses access to posts of which they were notified: a group's, followers-only ones, or
+-- comments. Only the newest 500 notifications of each kind are searched, and 100 for comments. Fronts drop the count after any follow.
 CREATE FUNCTION cached_notified_follow()
 RETURNS trigger LANGUAGE plpgsql SET enable_seqscan TO 'off' SET enable_sort TO 'off' AS $$
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
   IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
-    SELECT FROM unnest('{:notification.update, :notification.status, :notification.poll, :notification.quote}'::smallint[]) k, LATERAL (
+    SELECT FROM unnest(
+      '{:notification.mention, :notification.update, :notification.status, :notification.poll, :notification.quote}'::smallint[]
+    ) k, LATERAL (
       SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
     WHERE n.from_account = NEW.followee
+  ) OR EXISTS (
+    SELECT FROM (
+      SELECT object FROM notifications WHERE account = NEW.follower AND kind = :notification.mention ORDER BY object DESC LIMIT 100
+    ) n, post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL
   ) THEN
     PERFORM log_notified_among(ARRAY[NEW.follower]);
   END IF;
@@ -255,7 +261,22 @@ END $$;
 CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW
   WHEN (current_setting('rookery.importing', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION cached_notified_follow();
 
--- Logs those who were notified of a changed post. A new text matters only to people with filters.
+-- The people who were notified of the comments on a post. Its thread's first post is `thread`. If the thread has 1,000
+-- replies or more, it logs "allNotifications".
+CREATE FUNCTION notified_of_comments(root bigint, thread bigint) RETURNS bigint[] LANGUAGE plpgsql AS $$
+DECLARE
+  replies_max CONSTANT int := 1000;
+  replies int;
+  people bigint[];
+BEGIN
+  SELECT count(DISTINCT c.id), array_agg(DISTINCT person) FILTER (WHERE person IS NOT NULL) INTO replies, people
+  FROM (SELECT id, author, parts FROM posts WHERE conversation = thread AND deleted_at IS NULL LIMIT replies_max) c
+  LEFT JOIN LATERAL unnest(CASE WHEN c.parts ->> 'commentOn' = root::text THEN notified_by(c.author, c.id) END) person ON true;
+  IF replies = replies_max THEN PERFORM log_cache_change('allNotifications', ''); END IF;
+  RETURN people;
+END $$;
+
+-- Logs those who were notified of a changed post, or of its comments. A new text matters only to people with filters.
 CREATE FUNCTION cached_notified_post() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan TO 'off' AS $$
 DECLARE
   people bigint[] := notified_by(OLD.author, OLD.id);
@@ -269,6 +290,10 @@ BEGIN
   ) THEN
     people := people || OLD.author;
   END IF;
+  IF is_followers_only(OLD.visibility) AND (NEW.deleted_at, NEW.visibility, NEW.mentions)
+      IS DISTINCT FROM (OLD.deleted_at, OLD.visibility, OLD.mentions) THEN
+    people := people || notified_of_comments(OLD.id, coalesce(OLD.conversation, OLD.id));
+  END IF;
   PERFORM log_people('notifications', people);
   RETURN NULL;
 END $$;
@@ -276,7 +301,8 @@ CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE ON posts FOR EACH ROW
   WHEN (old.deleted_at IS NULL AND old.repost_of IS NULL) EXECUTE FUNCTION cached_notified_post();
 
 -- Logs those whom an account has notified, when it arrives, is suspended, returns or is deleted. The argument is the column
--- of its id. Reports about a deleted account leave the staff's notifications, and a group takes its members' posts along.
+-- of its id. Reports about a deleted account leave the staff's notifications, a group takes its members' posts along,
+-- and a person the comments on their posts.
 CREATE FUNCTION cached_sender_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   changed bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
@@ -284,7 +310,11 @@ BEGIN
   PERFORM log_people('notifications', notified_by(changed, NULL));
   IF TG_OP = 'DELETE' THEN PERFORM log_notified_among(ARRAY(SELECT account FROM account_roles)); END IF;
   IF EXISTS (SELECT FROM group_events WHERE group_id = changed)
-      OR TG_OP <> 'INSERT' AND EXISTS (SELECT FROM groups WHERE account = changed) THEN
+      OR TG_OP <> 'INSERT' AND EXISTS (SELECT FROM groups WHERE account = changed)
+      OR EXISTS (
+        SELECT FROM (SELECT id, visibility FROM posts WHERE author = changed AND deleted_at IS NULL ORDER BY id DESC LIMIT 500) p
+        WHERE is_followers_only(p.visibility) AND EXISTS (
+          SELECT FROM posts c WHERE c.reply_to = p.id AND c.parts -> 'commentOn' IS NOT NULL OFFSET 0)) THEN
     PERFORM log_cache_change('allNotifications', '');
   END IF;
   RETURN NULL;

@@ -38,6 +38,7 @@ import { NotificationStore } from "../notifications/NotificationStore.ts"
 import { OutboxStore } from "../outbox/OutboxStore.ts"
 import * as PendingWork from "../PendingWork.ts"
 import { PollStore } from "../polls/PollStore.ts"
+import { PastLimitStore } from "../posts/audience/PastLimitStore.ts"
 import { PostStore } from "../posts/PostStore.ts"
 import { SavedPostStore } from "../posts/SavedPostStore.ts"
 import { ScheduledPostStore } from "../posts/ScheduledPostStore.ts"
@@ -93,6 +94,7 @@ export const stores = Layer.mergeAll(
   Layer.effect(OAuthStore, OAuthStore.make),
   Layer.effect(OutboxStore, OutboxStore.make),
   Layer.effect(PollStore, PollStore.make),
+  Layer.effect(PastLimitStore, PastLimitStore.make),
   Layer.effect(PostStore, PostStore.make),
   Layer.effect(ProblemStore, ProblemStore.make),
   Layer.effect(PushStore, PushStore.make),

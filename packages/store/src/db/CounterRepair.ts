@@ -3,7 +3,7 @@ import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as CacheChanges from "../cache/CacheChanges.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
-import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
+import { isComment, isInGroup, isOpen } from "../posts/AudienceSql.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
 import { isOwnRow } from "../timelines/AuthorIndexes.ts"
 import { int8s, type Sql } from "./Statement.ts"
@@ -33,9 +33,9 @@ const elsewhere = (column: string): string => `(
 
 const openPosts = `posts p WHERE p.deleted_at IS NULL AND ${isOpen("p")} AND ${isOwnRow}`
 const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
-/** Replies in a private group count, since all who see the post see the replies. */
+/** Comments and replies in a private group count, since all who see the post see the replies. */
 const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)
-  AND (${isOpen("p")} OR ${isInGroup("p")})`
+  AND (${isOpen("p")} OR ${isInGroup("p")} OR ${isComment("p")})`
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
 const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
 const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"

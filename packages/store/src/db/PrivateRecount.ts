@@ -6,7 +6,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as CacheChanges from "../cache/CacheChanges.ts"
-import { isFollowersOnly, isOpen } from "../posts/AudienceSql.ts"
+import { isComment, isFollowersOnly, isOpen } from "../posts/AudienceSql.ts"
 import { int8s } from "./Statement.ts"
 
 /** Maximum number of posts in one transaction. */
@@ -47,7 +47,9 @@ const recountPosts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
       FROM unnest(${posts}) AS i (post_id) CROSS JOIN LATERAL (
         SELECT (
           SELECT count(*) FROM posts q
-          WHERE q.reply_to = i.post_id AND q.deleted_at IS NULL AND ${sql.literal(isOpen("q"))} AND NOT is_remote(q.id)
+          WHERE q.reply_to = i.post_id AND q.deleted_at IS NULL AND ${
+            sql.literal(`(${isOpen("q")} OR ${isComment("q")})`)
+          } AND NOT is_remote(q.id)
         ) AS replies, count(*) FILTER (WHERE NOT r.private) AS reposts, count(*) FILTER (WHERE r.private) AS private_reposts
         FROM reposts r WHERE r.post_id = i.post_id AND NOT is_remote(r.account)
       ) own CROSS JOIN LATERAL (

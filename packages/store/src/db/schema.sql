@@ -149,7 +149,8 @@ CREATE TABLE accounts (
   role text,
   default_quote_policy text,
   custom text,
-  proven_email text
+  proven_email text,
+  replies_as_comments boolean
 );
 ALTER TABLE accounts ADD CONSTRAINT accounts_email_taken UNIQUE (email);
 ALTER TABLE accounts ADD CONSTRAINT accounts_no_key UNIQUE (no);
@@ -1753,6 +1754,19 @@ CREATE TABLE past_chunks (
 );
 ALTER TABLE past_chunks ADD CONSTRAINT past_chunks_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX past_chunks_place ON past_chunks USING btree (part, first_id);
+
+-- The progress of an account's latest request to limit its past posts.
+CREATE TABLE past_limits (
+  account bigint NOT NULL,
+  visibility smallint NOT NULL,
+  below bigint,
+  changed integer DEFAULT 0 NOT NULL,
+  total integer,
+  served_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL
+);
+ALTER TABLE past_limits ADD CONSTRAINT past_limits_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE past_limits ADD CONSTRAINT past_limits_pkey PRIMARY KEY (account);
+CREATE INDEX past_limits_running ON past_limits USING btree (served_at) WHERE below IS NOT NULL;
 
 -- Posts whose text must be removed from a chunk.
 CREATE TABLE past_loose (

@@ -10,6 +10,7 @@ CREATE TRIGGER erasure_queued AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
 -- The parts that a tombstone keeps. They are ids, times, and who may reply and quote.
 -- Any other part, also of a later version, is content.
 CREATE FUNCTION lasting_parts(parts jsonb) RETURNS jsonb LANGUAGE sql IMMUTABLE AS $$
-  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(ARRAY['createdAt', 'group', 'hiddenReplies', 'quotePolicy', 'replyPolicy']) key
+  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(
+    ARRAY['commentOn', 'createdAt', 'group', 'hiddenReplies', 'narrowed', 'onlyMe', 'quotePolicy', 'replyPolicy']) key
   WHERE parts -> key IS NOT NULL
 $$;

@@ -4,7 +4,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { bools, int8s, storable, texts } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
-import { groupOf, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
+import { groupOf, hasRemoteRoot, isInAudience, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { mayStartThread } from "../replies/ReplySql.ts"
 import { hearsGroupOf } from "./GroupSql.ts"
@@ -36,11 +36,11 @@ const group = groupOf("a")
 /** A remote post has its quote only in the table. A new local one is not there yet. */
 const quoted = "coalesce((a.parts::jsonb ->> 'quote')::bigint, (SELECT quoted FROM quotes WHERE post_id = a.id))"
 
-/** Selects the members whom the posts of private groups in the CTE `posts` mention, as candidates of notifications. */
+/** Selects the readers among the `groupMentions` of the posts in the CTE `posts`, as candidates of notifications. */
 export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): Statement.Fragment => sql`
       SELECT (m ->> 'id')::bigint, ${notificationKind.mention}::int, a.author, a.id, false
       FROM ${sql.literal(posts)} a, jsonb_array_elements(a.parts::jsonb -> 'groupMentions') m
-      WHERE ${sql.literal(isMember("(m ->> 'id')::bigint", group))}`
+      WHERE ${sql.literal(isInAudience("(m ->> 'id')::bigint", "a", hasRemoteRoot("a")))}`
 
 /** Selects the members whom the posts in `accepted` mention or quote. */
 export const namedMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}

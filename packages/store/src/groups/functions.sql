@@ -36,13 +36,15 @@ CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW
   WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_changed();
 
 -- Narrows a post that begins with the name of a private group but was not placed in it, such as a scheduled post that is
--- older than the group. Keeps the edits of such a post from mentioning anybody.
+-- older than the group. Keeps the edits of such a post from mentioning anybody, and also those that 0.11 makes of a
+-- comment or of "only me".
 CREATE FUNCTION group_post_kept_private() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target bigint;
 BEGIN
-  IF TG_OP = 'INSERT' AND (NEW.text !~ '^\s*[@\uff20]' OR NEW.parts -> 'group' IS NOT NULL) THEN RETURN NEW; END IF;
-  IF NEW.parts -> 'group' IS NULL THEN
+  IF TG_OP = 'INSERT' AND (CASE WHEN has_audience_mark(NEW.parts) THEN NEW.parts -> 'group' IS NOT NULL
+    ELSE NEW.text !~ '^\s*[@\uff20]' END) THEN RETURN NEW; END IF;
+  IF NOT has_audience_mark(NEW.parts) THEN
     SELECT g.account INTO target
     FROM jsonb_array_elements(NEW.mentions) m JOIN groups g ON g.account = (m ->> 'id')::bigint AND g.private
     WHERE lower(m ->> 'username') = lower(substring(NEW.text FROM '^\s*.([A-Za-z0-9_]+)'));

@@ -3,16 +3,21 @@
  * there is no outbox row, no notification, no transaction id for streams, and no link preview, which would be an update.
  */
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as Comments from "@rookery/domain/posts/Comments"
 import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
-import { type PostDraft, visibilities, type Visibility } from "@rookery/domain/posts/Post"
-import { Effect } from "effect"
+import * as Parts from "@rookery/domain/posts/Parts"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import { type PostDraft, visibilities } from "@rookery/domain/posts/Post"
+import { Effect, Result } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
+import * as NameSql from "../accounts/NameSql.ts"
 import { byAccount } from "../apps/AppAccountSql.ts"
 import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
-import { isOpen, stored } from "../posts/AudienceSql.ts"
+import { commentOn, isFollowersOnly, isOnlyMe, isOpen, stored } from "../posts/AudienceSql.ts"
 import * as HasReplies from "../posts/HasReplies.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
@@ -28,8 +33,9 @@ export interface EarlierPost {
   readonly at: number
   /** The post that it replies to. `found` is set for one of another cell. */
   readonly parent: (Reference & { readonly found?: Parent | undefined }) | undefined
-  /** Not a direct post. */
+  /** Not a direct message. That of a comment is "only me", which it stays if its parent takes no comments. */
   readonly draft: PostDraft
+  readonly isComment?: boolean
   /** The line names no visibility, so a reply is no wider than its parent. */
   readonly inheritsVisibility?: boolean
   /** `withPictures` stores them, and names them in the draft. */
@@ -42,6 +48,8 @@ interface Parent {
   readonly conversation: PostId | null
   /** As stored. */
   readonly visibility: number | null
+  /** The root of a comment in answer to it. Cells of 0.11 do not tell. */
+  readonly root?: PostId | null
 }
 
 export interface Found extends Parent {
@@ -78,6 +86,12 @@ export const postsNamed = (sql: SqlClient.SqlClient, app: ImportingApp, external
       AND EXISTS ${byAccount(sql, app.id, "s.author")}`
 }
 
+/** The rule of domain/posts/Comments.ts for the row `p`. An export also has the comments on a root that became "only me". */
+const rootBelow = `CASE WHEN ${isOnlyMe("p")} OR ${
+  isFollowersOnly("p")
+} AND coalesce(p.reply_to_author, p.author) = p.author
+  THEN p.id ELSE ${commentOn("p")} END`
+
 /** Returns this datacenter's posts with these ids of the app. Several authors may have used one id. */
 export const find = (
   sql: SqlClient.SqlClient,
@@ -85,7 +99,8 @@ export const find = (
   externalIds: ReadonlyArray<string>
 ): Sql<ReadonlyArray<Found>> => sql<Found>`
   SELECT wanted.id AS "externalId", k.author, k.id, (SELECT conversation FROM posts WHERE id = k.id),
-    (SELECT visibility FROM posts WHERE id = k.id), (SELECT reply_to_author AS "replyToAuthor" FROM posts WHERE id = k.id)
+    (SELECT visibility FROM posts WHERE id = k.id), (SELECT reply_to_author AS "replyToAuthor" FROM posts WHERE id = k.id),
+    (SELECT ${sql.literal(rootBelow)} AS root FROM posts p WHERE id = k.id)
   FROM unnest(${texts([...new Set(externalIds)])}) AS wanted (id)
   CROSS JOIN LATERAL (${postsNamed(sql, app, "wanted.id")} OFFSET 0) k`
 
@@ -107,11 +122,43 @@ export const indexOf = <P extends Reference>(posts: ReadonlyArray<P>) => {
 
 const threadOf = (parent: Parent | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
 
-/** An import writes no direct posts, so the narrowest visibility is `private`. */
-const visibilityOf = ({ draft, inheritsVisibility }: EarlierPost, parent: Parent | undefined): Visibility =>
-  inheritsVisibility === true
-    ? visibilities[Math.min(parent?.visibility ?? 0, visibilities.indexOf("private"))]!
-    : draft.visibility
+const withParts = (draft: PostDraft, changes: Parts.Changes): PostDraft =>
+  PartsBlob.attach(
+    draft,
+    Result.getOrThrow(Result.flatMap(Parts.patchOf(changes), (patch) => PartsBlob.patched(draft.parts, patch)))
+  )
+
+/** A reply without a visibility is a comment if it can be. An import writes no messages, so it is at least `private` otherwise. */
+const withAudience = (
+  { author, draft, inheritsVisibility, isComment }: EarlierPost,
+  parent: Parent | undefined
+): PostDraft => {
+  const root = parent?.root ?? null
+  const continuesOwn = parent?.author === author && parent.visibility === stored.followers
+  if (root !== null && (isComment === true || (inheritsVisibility === true && !continuesOwn))) {
+    return withParts({ ...draft, visibility: Audience.storedWithMark }, { commentOn: root, onlyMe: null })
+  }
+  return inheritsVisibility === true
+    ? { ...draft, visibility: visibilities[Math.min(parent?.visibility ?? 0, stored.followers)]! }
+    : draft
+}
+
+/** Moves the mentions that give no access into the parts. */
+const withMentionsApart = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) {
+  const apart = rows.filter(({ draft }) => Audience.keepsMentionsApart(Audience.of(draft)))
+  const pairs = apart.flatMap(({ draft, id }) => (draft.mentions ?? []).map((key) => ({ id, key })))
+  if (pairs.length === 0) return rows
+  const wanted = sql`
+    SELECT * FROM unnest(${int8s(pairs.map(({ id }) => id))}, ${
+      texts(pairs.map(({ key }) => key))
+    }) AS w (post_id, key)`
+  const found = yield* sql<{ post_id: PostId; account: AccountId; username: string }>`${NameSql.mentioned(sql, wanted)}`
+  const byPost = Map.groupBy(found, ({ post_id }) => post_id)
+  return rows.map((row): Row => {
+    const groupMentions = byPost.get(row.id)?.map(({ account, username }) => ({ id: account, username }))
+    return apart.includes(row) ? { ...row, draft: withParts({ ...row.draft, mentions: [] }, { groupMentions }) } : row
+  })
+})
 
 /** Whom a reply to the author's own post answers, by the rule of `answeredAuthor` in PublishRows.ts. */
 const continuedAnswer = (own: Found | undefined, visibility: number): AccountId | null | undefined =>
@@ -225,13 +272,16 @@ export const write = Effect.fnUntraced(function*(
   const rows = fresh.map((post, i): Row => {
     const [id, { author, externalId }] = [ids[i]!, post]
     const parent = post.parent && (post.parent.found ?? known.get(post.parent))
-    const visibility = visibilityOf(post, parent)
-    const number = visibilities.indexOf(visibility)
+    const placed = withAudience(post, parent)
+    const number = visibilities.indexOf(placed.visibility)
     const own = parent?.author === author ? known.get({ ...post.parent!, author }) : undefined
     const replyToAuthor = continuedAnswer(own, number) ?? parent?.author ?? null
-    known.add({ externalId, author, id, conversation: threadOf(parent), visibility: number, replyToAuthor })
+    const root = Audience.isOnlyMe(Audience.of(placed))
+      ? id
+      : Comments.rootBelow({ ...placed, author, id, replyToAuthor })
+    known.add({ externalId, author, id, conversation: threadOf(parent), visibility: number, replyToAuthor, root })
     const key = ExternalIds.requestKey(app.client, externalId)
-    const draft = { ...post.draft, visibility, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
+    const draft = { ...placed, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
     return {
       id,
       author,
@@ -244,7 +294,7 @@ export const write = Effect.fnUntraced(function*(
       claimMillis: 0
     }
   })
-  yield* insert(sql, rows)
+  yield* insert(sql, yield* withMentionsApart(sql, rows))
   yield* logParents(sql, rows)
   yield* sql`DELETE FROM link_jobs WHERE post_id = ANY(${int8s(ids)})`
   return { ids: [...earlier, ...ids], count: rows.length } satisfies Written

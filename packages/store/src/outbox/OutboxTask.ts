@@ -26,7 +26,13 @@ export type OutboxTask =
     readonly repostOf: PostId | null
     readonly visibility: number | null
   }
-  | { readonly _tag: "Edited"; readonly postId: PostId; readonly visibility: number | null }
+  /** `narrowedFrom` is the earlier visibility, if the change has raised it. */
+  | {
+    readonly _tag: "Edited"
+    readonly postId: PostId
+    readonly visibility: number | null
+    readonly narrowedFrom?: number
+  }
   | { readonly _tag: "Edge"; readonly edge: EdgeRow }
   | { readonly _tag: "Transition"; readonly epoch: number }
   /** A block, mute or follow between the owner and another person changed. Their windows must change too. */
@@ -108,6 +114,7 @@ interface ParentsPayload {
  */
 interface ChangePayload extends ParentsPayload {
   readonly visibility?: number
+  readonly narrowedFrom?: number
 }
 
 interface FanoutPayload extends ParentsPayload {
@@ -207,8 +214,11 @@ const taskOf = (row: StoredTask): OutboxTask => {
         ...parentsOf(row.payload as ChangePayload),
         visibility: visibilityOf(row.payload)
       }
-    case taskKinds.Edited:
-      return { _tag: "Edited", postId: row.postId!, visibility: visibilityOf(row.payload) }
+    case taskKinds.Edited: {
+      const { narrowedFrom } = row.payload as ChangePayload
+      const edited = { _tag: "Edited", postId: row.postId!, visibility: visibilityOf(row.payload) } as const
+      return narrowedFrom === undefined ? edited : { ...edited, narrowedFrom }
+    }
     case taskKinds.Edge:
       return edgeOf(row.payload as EdgePayload)
     case taskKinds.Transition:

@@ -14,7 +14,7 @@ export const stored = {
   public: visibilityNumber("public"),
   unlisted: visibilityNumber("unlisted"),
   followers: visibilityNumber("private"),
-  /** Direct messages, posts of private groups, and tombstones that do not tell who could see the post. */
+  /** Direct messages, posts with a mark (Audience.ts), and tombstones that do not tell who could see the post. */
   narrowest: visibilityNumber("direct")
 } as const
 
@@ -32,7 +32,7 @@ export const isFollowersOnly = visibilityIs(`= ${stored.followers}`)
 /** Every follower of its author may read it. */
 export const isOpenToFollowers = visibilityIs(`<= ${stored.followers}`)
 
-/** Only for what holds for both. Otherwise use {@link isMessage} or {@link isInPrivateGroup}. */
+/** It also holds for comments and "only me". Prefer {@link isMessage} or {@link isInPrivateGroup}. */
 export const isMessageOrInPrivateGroup = visibilityIs(`= ${stored.narrowest}`)
 
 /** The group of the post, or NULL. The index `posts_of_group` has this expression. */
@@ -40,7 +40,17 @@ export const groupOf = (post: string): string => `(${post}.parts::jsonb ->> 'gro
 
 export const isInGroup = (post: string): string => `(${groupOf(post)} IS NOT NULL)`
 
-export const isMessage = (post: string): string => `(${isMessageOrInPrivateGroup(post)} AND NOT ${isInGroup(post)})`
+/** The root of a comment, or NULL. */
+export const commentOn = (post: string): string => `(${post}.parts::jsonb ->> 'commentOn')::bigint`
+
+export const isComment = (post: string): string => `(${commentOn(post)} IS NOT NULL)`
+
+export const isOnlyMe = (post: string): string => `(${post}.parts::jsonb -> 'onlyMe' IS NOT NULL)`
+
+/** It is in a group, a comment, or "only me". */
+export const hasMark = (post: string): string => `has_audience_mark(${post}.parts::jsonb)`
+
+export const isMessage = (post: string): string => `(${isMessageOrInPrivateGroup(post)} AND NOT ${hasMark(post)})`
 
 export const isInPrivateGroup = (post: string): string => `(${isMessageOrInPrivateGroup(post)} AND ${isInGroup(post)})`
 
@@ -63,13 +73,22 @@ export const moderates = (
 ): string => `(EXISTS (SELECT FROM group_roles given WHERE given.group_id = ${group} AND given.account = ${account})
     AND ${isMember(account, group)})`
 
+/** The account may read the root of the comment `post`. `withoutRoot` is the result if the root has no row here. */
+export const readsRootOf = (account: string, post: string, withoutRoot = "false"): string =>
+  `coalesce(reads_comments_on(${account}, ${commentOn(post)}), ${withoutRoot})`
+
+/** For `withoutRoot`, where the rules decide again later: another datacenter may have the root. */
+export const hasRemoteRoot = (post: string): string => `coalesce(is_remote(${commentOn(post)}), false)`
+
 /** The row `post` of `posts` is written for the account. Blocks, mutes and suspensions are the caller's business. */
 export const isInAudience = (
   account: string,
-  post: string
+  post: string,
+  withoutRoot?: string
 ): string => `(${isOpen(post)} OR CASE WHEN ${isInGroup(post)} THEN ${isMember(account, groupOf(post))}
-    ELSE ${post}.author = ${account}
-      OR ${hasRow("post_mentions named", `named.account = ${account} AND named.post_id = ${post}.id`)}
+    WHEN ${post}.author = ${account} THEN true
+    WHEN ${hasMark(post)} THEN ${readsRootOf(account, post, withoutRoot)}
+    ELSE ${hasRow("post_mentions named", `named.account = ${account} AND named.post_id = ${post}.id`)}
       OR (${isFollowersOnly(post)} AND ${follows(account, `${post}.author`)}) END)`
 
 /** The post with this id is by the account, or mentions it now. */

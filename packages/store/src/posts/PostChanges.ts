@@ -28,8 +28,11 @@ import { isDeletedAmong, pollOptionsOf, postsOf, unprunedMatch } from "./PostRow
 import type { EditChange } from "./PostTypes.ts"
 import { getsMessage, insertConversations, mentionsOf } from "./PublishMentionsAndTags.ts"
 
-/** Kinds in `post_changes`. `late` is a remote post that arrived long after it was written. */
-export const changeKinds = { late: 1, delete: 2, edit: 3 } as const
+/**
+ * Kinds in `post_changes`. `late` is a remote post that arrived long after it was written. Streams leave out a `quiet`
+ * change, and use 4 for notifications.
+ */
+export const changeKinds = { late: 1, delete: 2, edit: 3, quiet: 5 } as const
 type EventKind = (typeof changeKinds)["delete" | "edit"]
 
 interface OutboxId {

@@ -3,6 +3,7 @@
  * edits and deletes have their own files.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Target } from "@rookery/domain/posts/Narrowing"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Post } from "@rookery/domain/posts/Post"
 import type { Branches, BranchQuery } from "@rookery/domain/posts/Replies"
@@ -19,6 +20,7 @@ import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as TopReplies from "../replies/TopReplies.ts"
 import type { StoreError } from "../StoreError.ts"
+import { narrow } from "./audience/Narrowing.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
 import { publish, publishTogether } from "./PostPublish.ts"
@@ -168,6 +170,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ticket?: bigint
       ): Sql<{ readonly post: Post; readonly outboxId: bigint } | undefined> =>
         PostChanges.setParts(sql, id, version, parts, ticket),
+      /** Gives a post fewer readers. Returns its outbox row, or undefined if the post is not wider, or is gone. */
+      narrow: (author: AccountId, id: PostId, target: Target): Sql<bigint | undefined> =>
+        Effect.map(narrow(sql, author, [id], target, false), ([row]) => row?.outboxId ?? undefined),
       remove,
       /**
        * Returns the last version of a deleted post while its tombstone still has the text. Undefined for other posts.

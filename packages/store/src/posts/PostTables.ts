@@ -81,6 +81,12 @@ export const postTables: Tables = {
     moved: { where: "key LIKE 'x:%'" },
     technical: "account"
   },
+  past_limits: {
+    purpose: "The progress of an account's latest request to limit its past posts.",
+    bound: "perAccount",
+    erasure: { deletedBy: "account" },
+    technical: "account visibility below changed total served_at"
+  },
   scheduled_posts: {
     purpose: "Posts that wait for their time.",
     bound: "queue",

@@ -15,7 +15,7 @@ import { notifySubscribers } from "../notifications/Fanouts.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { parentAuthorOf } from "../replies/ReplySql.ts"
-import { isInAudience, isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
+import { hasRemoteRoot, isInAudience, isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
 import type { StoredMentions } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { columnsOf } from "./PublishRows.ts"
@@ -41,10 +41,10 @@ export interface Rules {
 /** About the row `a` of `accepted`. Made once, since each batch needs them. */
 const conditions = {
   isOpen: isOpen("a"),
-  // A private group's post has no rows in `named_people`.
+  // A post with a mark (Audience.ts) has no rows in `named_people`.
   isPrivateMention: isMessageOrInPrivateGroup("a"),
   parentAuthor: parentAuthorOf("a", "a.answered"),
-  parentAuthorMayRead: isInAudience("parent.author", "a")
+  parentAuthorMayRead: isInAudience("parent.author", "a", hasRemoteRoot("a"))
 }
 
 /** `input`: the drafts, with their position from 1 as `ord`. */

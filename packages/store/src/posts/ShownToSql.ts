@@ -10,6 +10,7 @@ import { isLimited, isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
 import {
   groupOf,
+  hasRemoteRoot,
   isInAudience,
   isInGroup,
   isMember,
@@ -59,7 +60,7 @@ const readable = (sql: SqlClient.SqlClient, to: ShownTo, post: "shown" | "origin
     })
     AND (${group} IS NULL OR ${sql.literal(`${post}.author`)} = ${viewer}
       OR (${group} NOT IN (SELECT target FROM blocks WHERE account = ${viewer}) ${groupUnmuted}))
-    AND ${sql.literal(isInAudience("viewer.id", post))}`
+    AND ${sql.literal(isInAudience("viewer.id", post, hasRemoteRoot(post)))}`
 }
 
 /** Condition: the post has a hashtag that the viewer follows. */

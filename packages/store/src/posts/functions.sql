@@ -36,7 +36,8 @@ CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON po
   WHEN (is_followers_only(new.visibility) AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL))
   EXECUTE FUNCTION private_mentioned();
 
--- Takes private posts out of the counters again, since one cached number serves every viewer.
+-- Takes private posts out of the counters again, since one cached number serves every viewer. All who read a post
+-- read its comments and, in a group, its replies, so those stay counted.
 CREATE FUNCTION uncount_private() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   change integer := CASE WHEN TG_OP = 'INSERT' THEN 1 ELSE -1 END;
@@ -49,7 +50,7 @@ BEGIN
   UPDATE authors SET statuses = statuses - change WHERE account = NEW.author;
   IF NEW.repost_of IS NOT NULL THEN
     UPDATE post_counts SET reposts = reposts - change, private_reposts = private_reposts + change WHERE post_id = NEW.repost_of;
-  ELSIF NEW.reply_to IS NOT NULL AND NEW.parts -> 'group' IS NULL THEN
+  ELSIF NEW.reply_to IS NOT NULL AND NEW.parts -> 'group' IS NULL AND NEW.parts -> 'commentOn' IS NULL THEN
     UPDATE post_counts SET replies = replies - change WHERE post_id = NEW.reply_to;
   END IF;
   RETURN NULL;

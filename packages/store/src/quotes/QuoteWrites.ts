@@ -4,7 +4,7 @@ import * as Quotes from "@rookery/domain/quotes/Quotes"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
-import { groupOf, isInPrivateGroup, isMessage, isOpen } from "../posts/AudienceSql.ts"
+import { groupOf, isFollowersOnly, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { mayReply } from "../posts/PublishRows.ts"
 
@@ -15,10 +15,9 @@ export const isQuote = ({ draft }: PublishRow): boolean => draft.repostOf === nu
  * the front has checked it. A post of a private group can be quoted in that group, `c.target`.
  */
 const mayQuote = `${mayReply} AND p.repost_of IS NULL AND NOT keeps_out(p.author, c.author) AND CASE
-  WHEN ${isMessage("p")} THEN false
   WHEN ${isInPrivateGroup("p")} THEN coalesce(${groupOf("p")} = c.target, false)
   WHEN ${isOpen("p")} THEN policy_admits(coalesce(p.parts ->> 'quotePolicy', 'everybody'), c.author, p.author, false)
-  ELSE p.author = c.author END`
+  ELSE ${isFollowersOnly("p")} AND p.author = c.author END`
 
 /**
  * Returns the rows that must not be published, because their author may not quote that post now. A scheduled post was

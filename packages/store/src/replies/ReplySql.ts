@@ -1,11 +1,13 @@
 /** The conditions on which publishing takes a reply or a group's new thread, and whom a reply notifies. All arguments are SQL. */
-import { isMessage, moderates } from "../posts/AudienceSql.ts"
+import { isComment, isMessage, moderates, readsRootOf } from "../posts/AudienceSql.ts"
 
 /**
  * The post `p` and its thread take the reply `c`. A first post without parts has no policy and is in no group, so most
- * replies need no lookup of the thread.
+ * replies need no lookup of the thread. People still see their own comments after they have lost access to the root,
+ * so a comment checks the root too.
  */
 export const threadAdmits = `((${isMessage("p")} AND ${isMessage("c")}) OR (NOT keeps_out(p.author, c.author)
+  AND (NOT ${isComment("c")} OR ${readsRootOf("c.author", "c")})
   AND ((p.conversation IS NULL AND p.parts IS NULL) OR thread_admits(c.author, coalesce(p.conversation, p.id)))))`
 
 /** The group lets the account start a thread, if it is a member. */

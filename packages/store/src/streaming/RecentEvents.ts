@@ -8,7 +8,9 @@ import { float8s, int8s } from "../db/Statement.ts"
 import { hashOfTag } from "../erasure/PostErasure.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { isNarrowing } from "../posts/audience/Narrowing.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
+import { changeKinds } from "../posts/PostChanges.ts"
 import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventTypes.ts"
 
 const idMillis = `(p.id / ${Snowflake.floorAt(Snowflake.millisOf(0n) + 1)} + ${Snowflake.millisOf(0n)})::float8`
@@ -24,11 +26,12 @@ export const recentEvents = (
     WITH changes AS MATERIALIZED (
       SELECT c.kind, c.post_id, c.author, c.created_at, ${
         sql.literal(isKeptFromFollowers("c.post_id", "c.author"))
-      } AS is_kept,
+      } AS is_kept, ${sql.literal(isNarrowing("c"))} AS is_narrowing,
         coalesce(c.tags, ARRAY(SELECT t.tag FROM post_tags t
           WHERE t.post_id = c.post_id AND ${sql.literal(isPublic("t"))})) AS tags
       FROM post_changes c
       WHERE c.created_at >= to_timestamp(${Math.min(...people.map(({ since }) => since))}::float8 / 1000)
+        AND c.kind <> ${changeKinds.quiet}
     )
     SELECT r.account, e.kind, e.id, e.millis
     FROM (SELECT account, since, lead, floor + (lead << 22) AS floor FROM unnest(
@@ -64,8 +67,11 @@ export const recentEvents = (
             AND post_id >= r.floor ORDER BY post_id DESC LIMIT ${limit}
         ) p
         UNION ALL
-        SELECT c.kind, c.post_id, ${sql.literal(millisOf("c.created_at"))} FROM changes c
-        WHERE c.author = r.account OR (NOT c.is_kept AND c.author IN (SELECT author FROM sources)) OR c.tags && ARRAY(
+        SELECT CASE WHEN c.is_narrowing AND c.author <> r.account AND (c.is_kept OR c.author NOT IN (SELECT author FROM sources))
+          THEN ${changeKinds.delete}::int ELSE c.kind END, c.post_id, ${
+            sql.literal(millisOf("c.created_at"))
+          } FROM changes c
+        WHERE c.author = r.account OR ((c.is_narrowing OR NOT c.is_kept) AND c.author IN (SELECT author FROM sources)) OR c.tags && ARRAY(
           SELECT unnest(ARRAY[tag, ${sql.literal(hashOfTag("tag"))}]) FROM tags)
         UNION ALL
         SELECT ${streamEventKinds.notification}::int, n.id, ${sql.literal(millisOf("n.created_at"))}

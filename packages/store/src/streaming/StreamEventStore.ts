@@ -14,6 +14,7 @@ import { operations, type Sql } from "../db/Statement.ts"
 import { hashOfTag } from "../erasure/PostErasure.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { isNarrowing } from "../posts/audience/Narrowing.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
 import { recentEvents } from "./RecentEvents.ts"
@@ -123,9 +124,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           }
         ) e
         UNION ALL
-        SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
-        FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN sources ON sources.author = c.author
-        WHERE (c.author = ${account} OR NOT ${sql.literal(isKeptFromFollowers("c.post_id", "c.author"))})
+        -- For those who lose a post by a narrowing, it is deleted.
+        SELECT CASE WHEN is_kept THEN ${changeKinds.delete}::int ELSE c.kind END, c.post_id, c.arrived,
+          extract(epoch FROM c.created_at) * 1000
+        FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN sources ON sources.author = c.author,
+          LATERAL (SELECT c.author <> ${account} AND ${
+            sql.literal(isKeptFromFollowers("c.post_id", "c.author"))
+          } AS is_kept) k
+        WHERE c.kind <> ${changeKinds.quiet} AND (NOT is_kept OR ${sql.literal(isNarrowing("c"))})
           -- The row of a late post may have expired.
           AND (c.kind <> ${changeKinds.late} OR NOT EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NOT NULL))
         UNION ALL
@@ -135,7 +141,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         JOIN LATERAL (SELECT id, arrived, deleted_at FROM posts WHERE id = t.post_id OFFSET 0) p
           ON p.deleted_at IS NULL AND ${range("p.arrived", "s.next")}
         UNION ALL
-        SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
+        SELECT CASE WHEN ${sql.literal(isNarrowing("c"))} AND c.author NOT IN (SELECT author FROM sources)
+          THEN ${changeKinds.delete}::int ELSE c.kind END, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
         FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags && ARRAY[tags.tag, ${
           sql.literal(hashOfTag("tags.tag"))
         }]

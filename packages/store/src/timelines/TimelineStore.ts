@@ -11,7 +11,7 @@ import { boundsOf, idMax } from "../db/Paging.ts"
 import { bools, int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { deliveredBy } from "../groups/GroupSql.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
-import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
+import { groupOf, isOnlyMe, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { postWith } from "../posts/RecentPosts.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
@@ -40,8 +40,9 @@ const isRepostVisible = `(p.repost_of IS NULL OR coalesce(
 const isRepostLive = `(p.repost_of IS NULL OR coalesce(
   (SELECT o.deleted_at IS NULL FROM ${postWith("p.repost_of", "deleted_at")} o), is_remote(p.repost_of)))`
 
-/** Condition: the post `p` is on its author's profile, for strangers or `withPrivate` for followers. */
-const onProfile = (withPrivate: boolean): string => withPrivate ? isOpenToFollowers("p") : isOpen("p")
+/** Condition: the post `p` is on its author's profile, for strangers or `withPrivate` for followers and the author. */
+const onProfile = (withPrivate: boolean): string =>
+  withPrivate ? `(${isOpenToFollowers("p")} OR ${isOnlyMe("p")})` : isOpen("p")
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /**

@@ -8,14 +8,17 @@ import * as Database from "../Database.ts"
 
 /** Each way in which a post is stored. */
 const rows = [
-  ["public", false, "public"],
-  ["unlisted", false, "unlisted"],
-  ["private", false, "followers"],
-  ["direct", false, "message"],
-  ["public", true, "publicInGroup"],
-  ["unlisted", true, "unlistedInGroup"],
-  ["direct", true, "privateGroup"]
+  ["public", undefined, "public"],
+  ["unlisted", undefined, "unlisted"],
+  ["private", undefined, "followers"],
+  ["direct", undefined, "message"],
+  ["public", "group", "publicInGroup"],
+  ["unlisted", "group", "unlistedInGroup"],
+  ["direct", "group", "privateGroup"],
+  ["direct", "comment", "comment"],
+  ["direct", "onlyMe", "onlyMe"]
 ]
+const partsOf = { group: '{"group":"7"}', comment: '{"commentOn":"7"}', onlyMe: '{"onlyMe":true}' }
 const open = ["public", "unlisted", "publicInGroup", "unlistedInGroup"]
 
 /** The question in the domain, as a condition, as an SQL function, and the audiences for which it holds. */
@@ -29,6 +32,8 @@ const questions = [
   ]],
   [Audience.isMessage, AudienceSql.isMessage, "is_message(visibility, parts)", ["message"]],
   [Audience.isPrivateGroup, AudienceSql.isInPrivateGroup, "is_in_private_group(visibility, parts)", ["privateGroup"]],
+  [Audience.isComment, AudienceSql.isComment, undefined, ["comment"]],
+  [Audience.isOnlyMe, AudienceSql.isOnlyMe, undefined, ["onlyMe"]],
   [Audience.reachesFollowers, AudienceSql.reachesFollowers, undefined, ["public", "unlisted", "followers"]]
 ]
 
@@ -36,11 +41,11 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("aud
   it.effect("get the same answers from the domain, the conditions and the SQL functions", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
-      for (const [visibility, isInGroup, audience] of rows) {
-        assert.strictEqual(Audience.from(visibility, isInGroup), audience)
-        assert.strictEqual(Audience.fromNumber(visibilities.indexOf(visibility), isInGroup), audience)
+      for (const [visibility, mark, audience] of rows) {
+        assert.strictEqual(Audience.of({ visibility, parts: partsOf[mark] }), audience)
+        assert.strictEqual(Audience.fromNumber(visibilities.indexOf(visibility), mark), audience)
         const row = `SELECT visibility_number('${visibility}') AS visibility, ${
-          isInGroup ? `'{"group": "7"}'` : "NULL"
+          mark ? `'${partsOf[mark]}'` : "NULL"
         }::jsonb AS parts`
         for (const [ask, condition, call = condition("p"), holdsFor] of questions) {
           const [{ answers }] = yield* sql.unsafe(

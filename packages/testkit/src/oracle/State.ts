@@ -6,7 +6,12 @@ import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 export interface OraclePost {
   readonly id: bigint
   readonly author: bigint
-  readonly visibility: Visibility
+  visibility: Visibility
+  /** For a comment, the post whose readers may read it. Its visibility is `direct`, as is that of "only me". */
+  readonly commentOn?: bigint | undefined
+  onlyMe?: boolean | undefined
+  /** Whom a reply answers is settled when it is written. Set before a narrowing could change the result. */
+  answers?: bigint | undefined
   readonly replyTo: bigint | null
   readonly repostOf: bigint | null
   readonly quoteOf?: bigint | null

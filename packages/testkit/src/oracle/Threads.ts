@@ -3,9 +3,9 @@ import * as Oracle from "../Oracle.ts"
 import { groupOf, mayActOn, mayOpen, type Model, moderates, type ThreadRules } from "./Groups.ts"
 
 type Post = Oracle.OraclePost
-type Placed = Pick<Post, "author" | "group" | "replyTo" | "visibility">
+type Placed = Pick<Post, "author" | "commentOn" | "group" | "onlyMe" | "replyTo" | "visibility">
 
-export const isMessage = ({ group, visibility }: Placed): boolean => visibility === "direct" && !group
+export const { isMessage } = Oracle
 
 export const firstPostOf = (model: Model, post: Post): Post =>
   post.replyTo === null ? post : firstPostOf(model, model.posts.get(post.replyTo)!)

@@ -10,5 +10,6 @@ export const ownIds = async (server: Actor, baker: Actor) => {
   await server("PATCH x/app/statuses/custom", { statuses: statuses.map((one) => ({ ...one, custom: { stars: 5 } })) })
   await server("GET x/app/statuses?external_id[]=soup&external_id[]=bread")
   await server("GET x/app/statuses?id[]=ext:42:soup&id[]=ext:43:bread")
+  await server("PUT x/app/statuses/audience", { statuses: statuses.map((one) => ({ ...one, visibility: "private" })) })
   await server("POST x/app/statuses/delete", { statuses })
 }

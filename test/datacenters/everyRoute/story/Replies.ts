@@ -1,4 +1,4 @@
-/** Rules for replies whose author, moderator and repliers are in different cells. */
+/** Rules for replies, comments and narrowing, where author, moderator and repliers are in different cells. */
 import { refused } from "../Stage.ts"
 import { type Cast, idOf, post } from "./Cast.ts"
 
@@ -23,6 +23,19 @@ export const replyRules = async ({ ann, bob, cat, dan, eve, fay, members, visito
   await visitors(`GET ${path}/context?with_hidden=true`)
   await fay(`DELETE x/statuses/${rude.id}/hidden`)
   await members(`GET ${path}/context`)
+
+  const shown = await post(ann, "My #hedge, for @bob and @cat")
+  await ann(`PUT x/statuses/${shown.id}/audience`, { visibility: "private" })
+  const comment = await post(bob, "Well cut, @cat and @dan", { in_reply_to_id: shown.id })
+  await post(cat, "It is", { in_reply_to_id: comment.id })
+  await cat(`GET v1/statuses/${shown.id}/context`)
+  await cat("GET v1/notifications?types[]=mention&limit=1")
+  await members(`GET v1/statuses?id[]=${shown.id}&id[]=${comment.id}`)
+  await ann(`PUT x/statuses/${shown.id}/audience`, { visibility: "only_me" })
+  await members(`GET v1/statuses?id[]=${shown.id}&id[]=${comment.id}`)
+  await eve("POST x/audience/past", { visibility: "unlisted" })
+  await eve("GET x/audience/past")
+  await members(`GET v1/statuses/${below.id}`)
 
   const { id } = await bob("POST x/groups", { username: "hedgers", visibility: "public", posting: "moderators" })
   const group = `x/groups/${id}`

@@ -157,6 +157,27 @@ export const post = (story, author, source) => {
     : publish(story, "post to followers", { author, source }, { visibility: "private", in_reply_to_id: thread })
 }
 
+/** Comments on a post for followers. The author must be in its cell, which knows all its author's restrictions. */
+export const comment = Effect.fnUntraced(function*(story, author, root) {
+  const word = Leaks.wordOf(story.model.now + 1)
+  const body = { status: `${word} #${Leaks.topic}`, in_reply_to_id: root.id, visibility: "comment" }
+  const { json, status } = yield* act(story, "comment", author, root, "POST", "/v1/statuses", body)
+  if (status !== 200) return undefined
+  const written = { id: json.id, author, source: root.source, root }
+  Model.write(story.model, written, word, story.model.now)
+  return written
+})
+
+/** Publishes a post for everybody and narrows it to followers. The edit that follows is a private text like any other. */
+export const narrowed = Effect.fnUntraced(function*(story, author) {
+  const { json } = yield* act(story, "post to all", author, author, "POST", "/v1/statuses", {
+    status: `#${Leaks.topic}`
+  })
+  for (const reader of story.people) yield* Leaks.read(story, reader, `/v1/statuses/${json.id}`)
+  yield* mustAct(story, "narrow", author, json, "PUT", `/x/statuses/${json.id}/audience`, { visibility: "private" })
+  return yield* edit(story, { id: json.id, author, source: author })
+})
+
 export const edit = Effect.fnUntraced(function*(story, post) {
   const [word, known] = [Leaks.wordOf(story.model.now + 1), yield* knownUpTo(story, post.author, post.source)]
   const body = { status: `${word} #${Leaks.topic}` }

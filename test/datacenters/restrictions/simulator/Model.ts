@@ -122,6 +122,7 @@ export const mayGet = (model, reader, word) => {
   const { blocked, knownUpTo, post } = model.texts.get(word)
   if (reader === post.author || reader === post.source?.owner) return true
   if (blocked.has(reader)) return false
+  if (reader === post.root?.author) return true
   return post.source === undefined ? reader === post.recipient : knownUpTo <= tieOf(model, reader, post.source).shutAt
 }
 

@@ -10,7 +10,13 @@ const millis = inject("oracleSeconds") * 1_000
 const roundsPerStory = millis === 0 ? 1 : 5
 
 /** A story without these would prove nothing. */
-const essentials = ["searches for a forbidden text", "private texts received", "posts that had to arrive"]
+const essentials = [
+  "searches for a forbidden text",
+  "private texts received",
+  "posts that had to arrive",
+  "comment",
+  "narrow"
+]
 
 export const limitMillis = millis + 900_000
 

@@ -44,6 +44,20 @@ const write = (story, author, source) => {
     : Acts.post(story, author, source)
 }
 
+/** Comments on a post for the source's followers, from the source's own cell. */
+const comment = Effect.fnUntraced(function*(story, source) {
+  const roots = story.model.posts.filter((post) => post.source === source)
+  const root = story.random.pick(roots) ?? (yield* Acts.post(story, source, source))
+  const isFollower = (person) => person !== source && Model.tieOf(story.model, person, source).isSteady
+  const author = prefer(
+    story,
+    story.people,
+    (person) => person.cell === source.cell && isFollower(person),
+    (one) => one === source
+  )
+  return root && (yield* Acts.comment(story, author, root))
+})
+
 const onTie = (act, holds) => (story) => {
   const { reader, source } = prefer(story, tiesOf(story), holds)
   return act(story, reader, source)
@@ -107,7 +121,8 @@ const overtake = (restrict, holds) =>
     yield* actAtRandom(story, 2)
     yield* restrict(story, reader, source)
     yield* actAtRandom(story, 1)
-    yield* watch(story, reader, [yield* write(story, source.owner ?? source, source)], repairs)
+    const others = source.isGroup ? [] : [yield* comment(story, source), yield* Acts.narrowed(story, source)]
+    yield* watch(story, reader, [...others, yield* write(story, source.owner ?? source, source)], repairs)
   })
 
 const shutOut = (story, ...tie) => (story.random.chance(0.5) ? Acts.block : Acts.remove)(story, ...tie)

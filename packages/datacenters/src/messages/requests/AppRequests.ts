@@ -51,7 +51,8 @@ const found = {
   author: Account,
   id: Post,
   conversation: Schema.NullOr(Post),
-  visibility: Schema.NullOr(Schema.Int)
+  visibility: Schema.NullOr(Schema.Int),
+  root: Schema.optionalKey(Schema.NullOr(Post))
 }
 
 export const findPosts = batch("find", Schema.String, {
@@ -70,6 +71,7 @@ export const profilePictures = batch(
 
 const EarlierPost = Schema.Struct({
   pictures: Schema.optionalKey(Schema.Array(Schema.Struct(picture))),
+  isComment: Schema.optionalKey(Schema.Boolean),
   inheritsVisibility: Schema.optionalKey(Schema.Boolean),
   externalId: Schema.String,
   author: Account,

@@ -179,6 +179,7 @@ export const credentials = (row: AccountRow, addresses: Addresses, followRequest
     sensitive: row.defaultSensitive,
     language: row.defaultLanguage,
     quote_policy: row.defaultQuotePolicy ?? "public",
+    replies_as_comments: row.repliesAsComments === true,
     note: row.note,
     fields: rawFields(row),
     follow_requests_count: followRequests,

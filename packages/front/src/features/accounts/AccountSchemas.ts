@@ -89,6 +89,7 @@ export const CredentialAccount = entity("CredentialAccount", "The caller's own a
       sensitive: Flag,
       language: orNull(Text),
       quote_policy: oneOf(quotePolicies),
+      replies_as_comments: about(Flag, "Whether my followers-only replies become comments where they can"),
       note: Text,
       fields: list(Field),
       follow_requests_count: Count,

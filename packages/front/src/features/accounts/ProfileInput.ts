@@ -49,6 +49,7 @@ export const decode = Input.decoder(Schema.Struct({
   source: Input.maybe(Schema.Struct({
     privacy: Input.maybe(Input.orBlank(Schema.Literals(["public", "unlisted", "private", "direct"]))),
     sensitive: Flag,
+    replies_as_comments: Flag,
     quote_policy: Input.maybe(Input.orBlank(Schema.Literals(quotePolicies))),
     language: Input.maybe(Name)
   }))
@@ -138,7 +139,7 @@ const settingsOf = (input: ProfileInput): ProfileChange => ({
     showFeatured: input.show_featured
   }),
   ...present({ defaultPrivacy: input.source?.privacy, defaultSensitive: input.source?.sensitive }),
-  ...present({ defaultQuotePolicy: input.source?.quote_policy })
+  ...present({ defaultQuotePolicy: input.source?.quote_policy, repliesAsComments: input.source?.replies_as_comments })
 })
 
 /** Checks the length of the texts and returns them. */

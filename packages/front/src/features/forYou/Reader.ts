@@ -109,7 +109,7 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   if (ViewerContext.isInExclusiveList(choices)) return "exclusive_list"
   if (item.group !== undefined && ViewerContext.hidesReposts(choices)) return "group_not_in_home"
   const audience = audienceOf(item)
-  if (isFollowed) return Audience.isMessage(audience) ? "not_offered" : undefined
+  if (isFollowed) return item.group !== undefined || Audience.reachesFollowers(audience) ? undefined : "not_offered"
   const isOffered = Audience.isPublic(audience) && !reader.rejected.has(rendered.id) && isOfferedToStrangers(row) &&
     isOfferedToStrangers(sourceOf(item))
   if (!isOffered) return "not_offered"

@@ -21,6 +21,7 @@ import { ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
+import * as AudienceInput from "../audience/AudienceInput.ts"
 import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 
@@ -41,6 +42,7 @@ const closed = withCode(new ApiError({ status: 404, error: Refusals.texts.closed
 export interface Wanted extends FormattedAddressing.Written {
   readonly groupId: bigint | undefined
   readonly visibility: Visibility
+  readonly marking: AudienceInput.Marking | undefined
   /** Usernames in lower case. */
   readonly mentions: ReadonlyArray<string>
   readonly parent: Hydrated | undefined
@@ -49,6 +51,7 @@ export interface Wanted extends FormattedAddressing.Written {
 
 export interface Placed extends Pick<Wanted, "mentions" | "visibility"> {
   readonly group: AccountId | undefined
+  readonly mark: Audience.Mark | undefined
   readonly parts: Parts.Changes
 }
 
@@ -56,7 +59,7 @@ export interface Placed extends Pick<Wanted, "mentions" | "visibility"> {
 const peopleNamed = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<string>, before: Post["mentions"] = []) =>
   names.length === 0 ? Effect.succeed([]) : deps.accounts.mentioned(names, before)
 
-/** In a private group, mentions are a part. */
+/** Where mentions give no access, they are a part. */
 const privateMentions = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<string>, before?: Post["mentions"]) =>
   Effect.map(peopleNamed(deps, names, before), (people) => ({
     mentions: [],
@@ -96,7 +99,8 @@ const checkAudience = (
       "other_group"
     )
   }
-  if (doubted === undefined || Audience.isMessage(audience) || Audience.isPrivateGroup(audience)) return Effect.void
+  const isSafe = Audience.isMessage(audience) || Audience.isPrivateGroup(audience) || Audience.isOnlyMe(audience)
+  if (doubted === undefined || isSafe) return Effect.void
   return doubted.isClosed
     ? refuseClosed(doubted)
     : refuse(
@@ -131,13 +135,14 @@ const inGroup = Effect.fnUntraced(
       const { mentions, parts } = yield* privateMentions(deps, wanted.mentions)
       return {
         group: group.id,
-        visibility: Audience.storedInPrivateGroup,
+        mark: "group" as const,
+        visibility: Audience.storedWithMark,
         mentions,
         parts: { ...parts, group: group.id }
       }
     }
     return isVisibleToAnyone(wanted.visibility)
-      ? { ...wanted, group: group.id, parts: { group: group.id } }
+      ? { ...wanted, group: group.id, mark: "group" as const, parts: { group: group.id } }
       : yield* refuse("Everybody can read this group, so its posts must be public or unlisted", "public_group")
   }
 )
@@ -149,7 +154,7 @@ const place = Effect.fnUntraced(function*(
   chosen: Pick<Group, "id" | "visibility"> | undefined,
   wanted: Wanted
 ): Effect.fn.Return<Placed, ApiError | StoreError> {
-  const { mentions, parent, quoted, visibility } = wanted
+  const { marking, mentions, parent, quoted, visibility } = wanted
   const source = parent ??
     (quoted !== undefined && !Audience.isOpenToFollowers(audienceOf(quoted)) ? quoted : undefined)
   const inherited = source?.group?.row.id
@@ -159,8 +164,13 @@ const place = Effect.fnUntraced(function*(
       "other_group"
     )
   }
+  const outside = { group: undefined, mark: AudienceInput.markOf(marking), visibility, mentions, parts: {} }
+  if (marking !== undefined) {
+    if (chosen !== undefined) return yield* refuse("A post that only you can see cannot be in a group", "other_group")
+    const apart = yield* privateMentions(deps, mentions)
+    return { ...outside, ...apart, parts: { ...apart.parts, ...marking } }
+  }
   if (chosen !== undefined) return yield* inGroup(deps, me, chosen, wanted)
-  const outside = { group: undefined, visibility, mentions, parts: {} }
   if (source === undefined || inherited === undefined) return outside
   const isPrivate = Audience.isPrivateGroup(audienceOf(source))
   if (parent !== undefined && Audience.meansMessage(visibility)) {
@@ -182,7 +192,7 @@ export const ofNew = Effect.fnUntraced(
         : Addressing.inReplyTo(names, parent.rendered.post.mentions)
     )
     const placed = yield* place(deps, me, yield* chosenGroup(deps, addressed.named, wanted.groupId), wanted)
-    yield* checkAudience(addressed, placed.group, Audience.from(placed.visibility, placed.group !== undefined))
+    yield* checkAudience(addressed, placed.group, Audience.from(placed.visibility, placed.mark))
     return placed
   }
 )
@@ -196,7 +206,7 @@ const asEditedMessage = Effect.fnUntraced(function*(deps: EditNeeds, post: Post,
   return mentions.filter((name) => !added.includes(name) || members.includes(name))
 })
 
-/** Returns where an edit stores its mentions. A post never changes its audience. */
+/** Returns where an edit stores its mentions. An edit never changes the audience. */
 export const ofEdit = Effect.fnUntraced(function*(
   deps: EditNeeds,
   me: Account,
@@ -206,7 +216,9 @@ export const ofEdit = Effect.fnUntraced(function*(
   const audience = Audience.of(post)
   const addressed = yield* resolve(deps, me, Addressing.addedBy(namesOf(deps, edit), namesOf(deps, post)))
   yield* checkAudience(addressed, Groups.of(post) ?? undefined, audience)
-  if (Audience.isPrivateGroup(audience)) return yield* privateMentions(deps, edit.mentions, Groups.linkedPeople(post))
+  if (Audience.keepsMentionsApart(audience)) {
+    return yield* privateMentions(deps, edit.mentions, Groups.linkedPeople(post))
+  }
   const mentions = Audience.isMessage(audience) ? yield* asEditedMessage(deps, post, edit.mentions) : edit.mentions
   return { mentions, parts: {} }
 })

@@ -4,11 +4,14 @@ import * as Audience from "@rookery/domain/posts/Audience"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Bits } from "../../read/ViewerContext.ts"
 
-/** Whether the post may be in public timelines, hashtags, trends and recommendations. Not if its author is limited. */
-export const isPromoted = ({ author }: Hydrated): boolean => author.row.limited !== true
+/**
+ * Whether the post may be in public timelines, hashtags and trends. These cache ids, so a post may have been narrowed
+ * since, or its author limited.
+ */
+export const isPromoted = (item: Hydrated): boolean =>
+  item.author.row.limited !== true && Audience.isPublic(audienceOf(item))
 
-const mayCome = (item: Hydrated): boolean =>
-  item.inner === undefined && Audience.isPublic(audienceOf(item)) && isPromoted(item)
+const mayCome = (item: Hydrated): boolean => item.inner === undefined && isPromoted(item)
 
 /** Returns the hashtag that brings the post into the viewer's home timeline. Undefined if none does. */
 export const followedTagOf = ({ tags }: Bits, item: Hydrated): string | undefined =>

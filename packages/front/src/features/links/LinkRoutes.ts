@@ -42,7 +42,9 @@ const urlOf = ({ settings }: Needs, { rendered: { post } }: Hydrated): string | 
 const entitiesOf = Effect.fnUntraced(function*(deps: Needs, links: ReadonlyArray<SharedLink>) {
   const visible = yield* deps.reader.visible(undefined, links.flatMap(({ posts }) => posts), "offered")
   const shown = links.flatMap((link) => {
-    const item = visible.find((one) => link.posts.includes(one.rendered.id) && urlOf(deps, one) !== undefined)
+    const item = visible.filter(isPromoted).find((one) =>
+      link.posts.includes(one.rendered.id) && urlOf(deps, one) !== undefined
+    )
     return item === undefined ? [] : [{ link, item }]
   })
   const statuses = JsonText.parse(yield* deps.reader.present(undefined, shown.map(({ item }) => item)))

@@ -22,7 +22,7 @@ interface Needs extends PostSender.Needs, Rules.Relations {
 
 /** Whether the person gets the edit as an event of their home timeline. */
 const comesByHome = Effect.fnUntraced(function*({ blocksAndMutes }: Needs, viewer: Account, item: Hydrated) {
-  if (Audience.isMessage(audienceOf(item))) return false
+  if (item.group === undefined && !Audience.reachesFollowers(audienceOf(item))) return false
   const isFollowed = yield* blocksAndMutes.followees(viewer.id)
   const hasSource = isFollowed((item.group ?? item.author).row.id) ||
     isInFollowedTag(yield* blocksAndMutes.of(viewer, () => Rules.authorsOf(item)), item)

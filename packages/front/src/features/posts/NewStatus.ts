@@ -10,6 +10,7 @@ import { hostOf } from "../../http/Addresses.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
+import * as AudienceInput from "../audience/AudienceInput.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
@@ -29,6 +30,7 @@ import * as StatusInput from "./StatusInput.ts"
 
 export interface Needs
   extends
+    AudienceInput.Needs,
     ClipsInPosts.Needs,
     Pick<Deps, "accounts" | "calls" | "follows" | "hydration" | "reader" | "settings">,
     GroupInput.Needs,
@@ -63,25 +65,36 @@ const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefi
 }
 
 /** Checks the text, the attachments and the poll, and finds the posts and names that the post refers to. */
-export const checkContent = Effect.fnUntraced(function*(deps: Needs, { input, me, namesVisibility }: Asked) {
-  const media = (yield* MediaInput.idsOf(input)) ?? []
-  yield* ClipsInPosts.check(deps, me.id, media)
-  const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined ||
-    CustomInput.replacesText(input)
-  const written = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
-  const quoted = yield* originalOf(deps, me, input.quoted_status_id)
-  const poll = yield* pollOf(input.poll, media.length > 0)
-  const parent = yield* originalOf(deps, me, input.in_reply_to_id)
-  const inheritsVisibility = !namesVisibility && parent !== undefined && parent.group === undefined
-  const text = inheritsVisibility
-    ? { ...written, visibility: DefaultVisibility.of(parent, written.visibility) }
-    : written
-  const { parts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
-  const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
-  yield* MentionChecks.check(deps, { ...text, ...format })
-  yield* deps.awaitMentioned(mentions, text.visibility)
-  return { text, format, parts, media, poll, parent, quoted, mentions, inheritsVisibility }
-})
+export const checkContent = Effect.fnUntraced(
+  function*(deps: Needs, { input, me, namesVisibility, preferences }: Asked) {
+    const media = (yield* MediaInput.idsOf(input)) ?? []
+    yield* ClipsInPosts.check(deps, me.id, media)
+    const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined ||
+      CustomInput.replacesText(input)
+    const written = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
+    const quoted = yield* originalOf(deps, me, input.quoted_status_id)
+    const poll = yield* pollOf(input.poll, media.length > 0)
+    const parent = yield* originalOf(deps, me, input.in_reply_to_id)
+    const marking = yield* AudienceInput.ofNew(deps, {
+      author: me.id,
+      choice: input.visibility || "public",
+      isNamed: namesVisibility,
+      asComment: input.as_comment ?? preferences?.repliesAsComments === true,
+      parent: parent?.rendered.post
+    })
+    const inheritsVisibility = !namesVisibility && !marking && parent !== undefined && parent.group === undefined
+    const text = marking
+      ? { ...written, visibility: Audience.storedWithMark }
+      : inheritsVisibility
+      ? { ...written, visibility: DefaultVisibility.of(parent, written.visibility) }
+      : written
+    const { parts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
+    const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
+    yield* MentionChecks.check(deps, { ...text, ...format })
+    yield* deps.awaitMentioned(mentions, marking ? "private" : text.visibility)
+    return { text, format, parts, media, poll, parent, quoted, mentions, marking, inheritsVisibility }
+  }
+)
 
 type Content = Effect.Success<ReturnType<typeof checkContent>>
 
@@ -89,15 +102,15 @@ type Content = Effect.Success<ReturnType<typeof checkContent>>
 export const decideAudience = Effect.fnUntraced(function*(
   deps: Needs,
   { identity, input, me, preferences }: Asked,
-  { format, inheritsVisibility, mentions, parent, quoted, text }: Content
+  { format, inheritsVisibility, marking, mentions, parent, quoted, text }: Content
 ) {
   const groupId = Input.idOf(input.group_id)
-  const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
+  const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, marking, mentions, parent, quoted })
   const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, preferences?.defaultQuotePolicy)
   if (inheritsVisibility && parent !== undefined) {
     yield* DefaultVisibility.checkReaches(deps, me, parent, { mentions, visibility: quoting.visibility })
   }
-  const audience = Audience.from(quoting.visibility, placed.group !== undefined)
+  const audience = Audience.from(quoting.visibility, placed.mark)
   const replying = yield* ReplyInput.ofNew(input, audience, parent !== undefined)
   const feeds = yield* FeedInput.partsOf(identity, input, quoting.visibility)
   return { placed, quoting, replying, feeds }

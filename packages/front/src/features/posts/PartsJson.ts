@@ -4,9 +4,11 @@
  */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import * as Formats from "@rookery/domain/formatting/Formats"
+import * as Audience from "@rookery/domain/posts/Audience"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
+import type { Post } from "@rookery/domain/posts/Post"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
@@ -37,3 +39,11 @@ const over = <D extends object>(defaults: D) => (blob: PartsBlob | undefined, ad
 export const ofStatus = over(statusDefaults)
 export const ofVersion = over({})
 export const ofScheduled = over({})
+
+/** The keys that tell the audiences apart which Mastodon's `visibility` cannot name. */
+export const ofAudience = (
+  post: Pick<Post, "parts" | "visibility">
+): { readonly audience?: Audience.OwnName; readonly comment_on?: string } => {
+  const [audience, root] = [Audience.ownNameOf(Audience.of(post)), Audience.commentOn(post)]
+  return { ...audience && { audience }, ...root !== null && { comment_on: String(root) } }
+}

@@ -1,4 +1,5 @@
 /** Describes posts as StatusJson.ts and the modules around it render them. */
+import * as Audience from "@rookery/domain/posts/Audience"
 import { policies } from "@rookery/domain/posts/Policies"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { failures } from "@rookery/domain/posts/ScheduleFailures"
@@ -47,6 +48,14 @@ const parts = () => ({
   reply_policy: about(optional(oneOf(policies)), "Who may reply in the thread that it begins. Missing for `everybody`")
 })
 
+const audience = () => ({
+  audience: about(
+    optional(oneOf(Audience.ownNames)),
+    "`comment` is for the readers of `comment_on`, and `only_me` for the author alone. Send it as `visibility` to write such a post"
+  ),
+  comment_on: about(optional(Id), "The followers-only post whose readers can read this comment")
+})
+
 export const Poll = entity("Poll", "The poll of a post. It has the post's id", () => ({
   id: Id,
   expires_at: Time,
@@ -84,6 +93,7 @@ export const Status = entity("Status", "A post or a repost, as the caller sees i
   account: AccountSchemas.Account,
   ...content(),
   visibility: about(oneOf(visibilities), "In a private group it is `private`: for the group's followers"),
+  ...audience(),
   group: about(optional(object({ id: Id, username: Text, acct: Text, url: Url })), "The group that the post is in"),
   language: orNull(Text),
   url: about(Url, "Its page"),
@@ -159,6 +169,7 @@ export const ScheduledStatus = entity("ScheduledStatus", "A post that the server
     spoiler_text: Text,
     sensitive: Flag,
     visibility: oneOf(visibilities),
+    ...audience(),
     language: orNull(Text),
     media_ids: orNull(list(Id)),
     in_reply_to_id: about(orNull(Count), "A number, as in Mastodon. `JSON.parse` rounds it"),

@@ -76,7 +76,9 @@ const setPin = (deps: Needs, wanted: boolean) =>
         if (wanted && !Audience.isOpenToFollowers(audience)) {
           const reason = Audience.isMessage(audience)
             ? "Posts that are only visible to mentioned people cannot be pinned"
-            : "Posts of a private group cannot be pinned to a profile"
+            : Audience.isPrivateGroup(audience)
+            ? "Posts of a private group cannot be pinned to a profile"
+            : "Comments and posts that only you can see cannot be pinned"
           return yield* Effect.fail(withCode(invalid(`Validation failed: ${reason}`), "private_post"))
         }
         const result = yield* wanted ? pin(deps, me, target.id) : deps.savedPosts.setPin(me.id, target.id, false)

@@ -7,6 +7,7 @@ import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import * as Audience from "@rookery/domain/posts/Audience"
+import * as Narrowing from "@rookery/domain/posts/Narrowing"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import { editedMeanwhile } from "@rookery/protocol/PostOwner"
@@ -74,6 +75,10 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const group = Input.idOf(sent.group_id)
   if (group !== undefined && group !== Groups.of(current)) {
     return yield* refuse("An edit cannot move a post into a group. Write a new post there instead", "other_group")
+  }
+  // The phone apps offer no such choice in an edit, so a visibility from them is not their user's wish.
+  if (sent.visibility && identity?.quirks === undefined && Narrowing.isAskedBy(sent.visibility, current)) {
+    return yield* refuse("An edit cannot change who reads a post. Change its audience instead", "cannot_narrow")
   }
   const now = yield* Clock.currentTimeMillis
   const given = QuirkEdits.translate(identity?.quirks, sent, current, now)

@@ -1,8 +1,8 @@
 /** Parses and checks the input for a new or edited status. */
+import * as Audience from "@rookery/domain/posts/Audience"
 import { ExternalId } from "@rookery/domain/posts/ExternalIds"
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { PostDraft } from "@rookery/domain/posts/Post"
-import { visibilities } from "@rookery/domain/posts/Post"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
@@ -17,7 +17,7 @@ import * as FormatInput from "./formatting/FormatInput.ts"
 import { AllowedMentions } from "./mentions/AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 
-const Visibility = Schema.Union([Schema.Literals(visibilities), Schema.Literal("")])
+const Visibility = Schema.Union([Schema.Literals(Audience.choices), Schema.Literal("")])
 
 const isLanguage = Schema.makeFilter<string>((tag) =>
   tag === "" || Input.languageOf(tag) !== undefined || "expected a code such as en"
@@ -29,6 +29,7 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   sensitive: Input.maybe(Input.Flag),
   spoiler_text: Input.maybe(Input.Text),
   visibility: Input.maybe(Visibility),
+  as_comment: Input.maybe(Input.Flag),
   language: Input.maybe(Input.Text.check(isLanguage)),
   allowed_mentions: AllowedMentions,
   ...MediaInput.Attached,
@@ -94,7 +95,7 @@ export const contentOf = (
     text,
     spoiler,
     sensitive: input.sensitive ?? spoiler !== "",
-    visibility: input.visibility || "public",
+    visibility: Audience.storedFor(input.visibility || "public"),
     language: Input.languageOf(input.language ?? "") ?? null
   })
 }

@@ -42,6 +42,9 @@ export interface RenderedPost extends Slotted {
   readonly groupName?: string | undefined
   /** As it is stored. The JSON of a private group's post has another. */
   readonly visibility: Visibility
+  readonly mark: Audience.Mark | undefined
+  /** The root of a comment. */
+  readonly commentOn: PostId | null
   readonly hasMedia: boolean
   readonly repostOf: PostId | null
   /** The ids of all who have reposted it, if they are known (RepeatedReposts.ts). */
@@ -340,6 +343,7 @@ export const render = (
   const optional = hasParts
     ? {
       ...PartsJson.ofStatus(post.parts, addresses),
+      ...PartsJson.ofAudience(post),
       ...group && { group: mentionEntity(addresses.publicUrl)(group) },
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }
     }
@@ -351,6 +355,8 @@ export const render = (
     groupNo: group?.no,
     groupName: group?.username,
     visibility,
+    mark: Audience.markOf(post),
+    commentOn: Audience.commentOn(post),
     hasMedia: post.media.length > 0,
     repostOf,
     replyToAuthor,

@@ -1,5 +1,4 @@
 /** Checks what a new or edited post says about quotes. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Audience from "@rookery/domain/posts/Audience"
 import type * as Parts from "@rookery/domain/posts/Parts"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
@@ -25,6 +24,12 @@ export interface Needs extends Pick<Deps, "reader"> {
   readonly blocksAndMutes: Pick<Deps["blocksAndMutes"], "followees">
 }
 
+type Placed = {
+  readonly group: bigint | undefined
+  readonly mark: Audience.Mark | undefined
+  readonly visibility: Visibility
+}
+
 type Given = Schema.Struct.Type<typeof parameters>
 
 /** What the other fields of a new post need to know. */
@@ -41,7 +46,7 @@ export const ofPlaced = Effect.fnUntraced(function*(
   me: Account,
   given: Given,
   quoted: Hydrated | undefined,
-  { group, visibility: wanted }: { readonly group: AccountId | undefined; readonly visibility: Visibility },
+  { group, mark, visibility: wanted }: Placed,
   defaultPolicy: QuotePolicy = "public"
 ): Effect.fn.Return<Quoting, ApiError | StoreError> {
   const policy = given.quote_approval_policy || defaultPolicy
@@ -62,6 +67,8 @@ export const ofPlaced = Effect.fnUntraced(function*(
     return yield* refuse(
       Audience.isMessage(audienceOf(quoted))
         ? "Direct posts cannot be quoted"
+        : Audience.ownNameOf(audienceOf(quoted)) !== undefined
+        ? "Comments and posts that only you can see cannot be quoted"
         : "The author of this post does not allow you to quote it",
       "cannot_quote"
     )
@@ -73,7 +80,7 @@ export const ofPlaced = Effect.fnUntraced(function*(
   return {
     visibility,
     parts: { quote: rendered.id, quotePolicy: Quotes.storedPolicy(policy, visibility) },
-    mustMention: Audience.isMessage(Audience.from(visibility, group !== undefined)) && !self
+    mustMention: Audience.isMessage(Audience.from(visibility, mark)) && !self
       ? row.username.toLowerCase()
       : undefined
   }

@@ -1,15 +1,15 @@
-/** The visibility of a reply whose request names none. Groups have their own rules, in GroupInput.ts. */
+/** The visibility of a reply whose request names none, unless it is a comment (AudienceInput.ts) or in a group. */
 import * as Audience from "@rookery/domain/posts/Audience"
-import { visibilities, type Visibility } from "@rookery/domain/posts/Post"
+import { narrower, type Visibility } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 
-/** The narrower of the parent's visibility and the account's. `visibilities` begins with the widest. */
+/** The narrower of the parent's visibility and the account's. */
 export const of = ({ rendered }: Hydrated, preferred: Visibility): Visibility =>
-  visibilities[Math.max(visibilities.indexOf(rendered.visibility), visibilities.indexOf(preferred))]!
+  narrower(rendered.visibility, preferred)
 
 /** Refuses a reply that the parent's author could not read. `mentions` are usernames in lower case. */
 export const checkReaches = Effect.fnUntraced(function*(
@@ -18,7 +18,7 @@ export const checkReaches = Effect.fnUntraced(function*(
   { author: { row } }: Hydrated,
   { mentions, visibility }: { readonly mentions: ReadonlyArray<string>; readonly visibility: Visibility }
 ) {
-  const audience = Audience.from(visibility, false)
+  const audience = Audience.from(visibility, undefined)
   if (Audience.isOpen(audience) || row.id === me.id || mentions.includes(row.username.toLowerCase())) return
   if (Audience.isFollowersOnly(audience) && (yield* follows.relations(me.id, [row.id]))[0]?.followedBy === true) return
   return yield* refuse(

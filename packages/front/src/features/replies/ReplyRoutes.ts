@@ -29,6 +29,7 @@ const retriesMax = 30
 /** Whether the person could read the post but for blocks and suspensions. False for a follower, whom a block removes. */
 const isWrittenFor = ({ follows }: Needs, me: Account, item: Hydrated) => {
   if (Audience.isOpen(audienceOf(item))) return Effect.succeed(true)
+  if (item.root?.author.row.id === me.id) return Effect.succeed(true)
   return item.group === undefined
     ? Effect.succeed(item.rendered.post.mentions.some(({ id }) => id === me.id))
     : Effect.map(follows.relations(me.id, [item.group.row.id]), ([relation]) => relation?.following === true)

@@ -7,6 +7,7 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, extra, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import { isPromoted } from "../hashtags/ByTag.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { tagList, viewerOf } from "../RouteSteps.ts"
@@ -38,9 +39,9 @@ const pageOf = <E>(deps: Needs, request: Request, ids: Effect.Effect<ReadonlyArr
     const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 20, 40)
     const viewer = viewerOf(request)
     const shown = yield* deps.reader.visible(viewer, yield* ids, "offered")
-    // Posts may have been edited, and authors sanctioned, after the trends were computed.
-    const page = shown.filter(({ author: { row }, rendered: { post } }) =>
-      !post.sensitive && post.spoiler === "" && row.limited !== true && row.sensitized !== true
+    // Posts may have been edited or narrowed, and authors sanctioned, after the trends were computed.
+    const page = shown.filter(isPromoted).filter(({ author: { row }, rendered: { post } }) =>
+      !post.sensitive && post.spoiler === "" && row.sensitized !== true
     ).slice(
       offset,
       offset + limit

@@ -1,14 +1,15 @@
 /**
- * Random stories in which groups meet the other features. After each step, every viewer reads: no text reaches somebody
+ * Random stories in which groups, comments and narrowing meet the other features. After each step, every viewer reads: no text reaches somebody
  * whom its author did not choose (I20), outsiders learn of no private membership (I19), and counts equal their lists (I10).
  */
 import { assert, inject, it } from "@effect/vitest"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
 import * as Oracle from "@rookery/testkit/Oracle"
 import * as Groups from "@rookery/testkit/oracle/Groups"
 import * as Replay from "@rookery/testkit/Replay"
 import { Leak } from "@rookery/testkit/runner/Leak"
 import * as Seeded from "@rookery/testkit/Seeded"
-import { Cause, Effect, Record, References, Schedule } from "effect"
+import { Cause, Effect, Record, References, Schedule, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"
 import * as ForYou from "../../fixtures/ForYou.ts"
@@ -78,6 +79,8 @@ const play = Effect.fnUntraced(function*(story: Story) {
     const checks = [visitor, ...activePeople(story)].flatMap((viewer) => checksOf(story, viewer, share))
     yield* Effect.forEach(checks, withRetries, { concurrency: 4, discard: true })
   }
+  const counted = yield* Stream.runCollect(checkCounters({ repair: false }))
+  assert.deepStrictEqual(counted.flatMap(({ wrong }) => wrong), [], "no counter needs a repair")
 })
 
 const run = (seed: number, tally: Story["tally"]) =>
@@ -118,6 +121,8 @@ it.live(
         [
           ...secretPlaces.map((place) => `private texts in ${place}`),
           ...["public", "files", "profiles", "the stream user", "the stream group"].map((place) => `texts in ${place}`),
+          "comments in posts by id",
+          "narrowed",
           "refused"
         ],
         "the reads found what they may"

@@ -47,10 +47,13 @@ it.live("a reply without a visibility is no wider than its parent, and reaches t
       ["public", "unlisted", "private", "direct"],
       (visibility) => ann.post("@bob Hello", { visibility })
     )
+    const privateReply = yield* ann.post("Hi", { visibility: "private", in_reply_to_id: (yield* cat.post("Hi")).id })
     const check = Effect.fnUntraced(function*(cases) {
       for (const [expected, by, parent, status, more] of cases) {
         const { body } = yield* by.call("POST", "v1/statuses", { status, in_reply_to_id: parent.id, ...more })
-        const outcome = body.error?.includes("@ann could not read") ? "refused" : (body.params ?? body).visibility
+        const outcome = body.error?.includes("@ann could not read")
+          ? "refused"
+          : body.audience ?? (body.params ?? body).visibility
         assert.strictEqual(outcome, expected, `"${status}" below a post that is ${parent.visibility}`)
       }
     })
@@ -61,10 +64,13 @@ it.live("a reply without a visibility is no wider than its parent, and reaches t
       ["direct", ann, message, "@bob And"],
       ["refused", bob, message, "Yes"],
       ["refused", bob, message, "Later", { scheduled_at: tomorrow() }],
-      ["private", bob, forFollowers, "@Ann Yes"],
-      ["private", cat, forFollowers, "She follows me"],
+      ["comment", bob, forFollowers, "@Ann Yes"],
+      ["comment", bob, forFollowers, "She does not follow me"],
       ["private", ann, forFollowers, "My own"],
-      ["refused", bob, forFollowers, "She does not follow me"],
+      ["private", bob, privateReply, "@Ann Yes"],
+      ["private", cat, privateReply, "She follows me"],
+      ["refused", bob, privateReply, "She does not follow me"],
+      ["only_me", ann, yield* ann.post("A note", { visibility: "only_me" }), "@bob Another"],
       ["unlisted", bob, unlisted, "Yes"],
       ["public", bob, open, "Yes"],
       ["public", bob, message, "My choice", { visibility: "public" }],
@@ -83,14 +89,21 @@ it.live("a reply without a visibility is no wider than its parent, and reaches t
 it.live("an imported reply without a visibility is no wider than its parent", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const sql = yield* SqlClient.SqlClient
-    const [ann] = yield* signUp(client, "ann")
+    const [ann, bob] = yield* signUp(client, "ann", "bob")
     const line = (externalId, parent, visibility?) => ({
       externalId,
       author: BigInt(ann.id),
       at: Date.now() - 3_600_000 + externalId.charCodeAt(0),
       parent: parent && { externalId: parent, author: null },
       inheritsVisibility: visibility === undefined,
-      draft: { text: "Old", spoiler: "", sensitive: false, visibility: visibility ?? "public", language: null }
+      draft: {
+        text: "Old",
+        spoiler: "",
+        sensitive: false,
+        visibility: visibility ?? "public",
+        language: null,
+        repostOf: null
+      }
     })
     const write = (...lines) =>
       sql.withTransaction(ImportPosts.write(sql, { id: 1n, client: 1n }, PastIds.make(0, 0), lines))
@@ -98,6 +111,12 @@ it.live("an imported reply without a visibility is no wider than its parent", ()
     const { ids } = yield* write(line("a", "root"), line("b", "a"), line("c", "b", "public"), line("d", undefined))
     const posts = yield* Effect.forEach(ids, (id) => ann.ok("GET", `v1/statuses/${id}`))
     assert.deepStrictEqual(posts.map(({ visibility }) => visibility), ["private", "private", "public", "public"])
+
+    const byBob = (...given) => ({ ...line(...given), author: BigInt(bob.id) })
+    const comments = yield* write(byBob("e", "b"), line("f", "e"))
+    for (const id of comments.ids) {
+      assert.strictEqual((yield* ann.ok("GET", `v1/statuses/${id}`)).comment_on, String(ids[1]))
+    }
   })))
 
 it.live("hidden replies stay hidden after the first post is deleted and erased", () =>

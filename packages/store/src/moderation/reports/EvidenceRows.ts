@@ -5,7 +5,8 @@ import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { byteas, int2s, int8s, operation, type Stored, texts } from "../../db/Statement.ts"
-import { groupOf, isFollowersOnly, isOpen } from "../../posts/AudienceSql.ts"
+import { hadReader } from "../../posts/audience/FormerReaders.ts"
+import { groupOf, isFollowersOnly, isOpen, readsRootOf } from "../../posts/AudienceSql.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import { reportsWhere } from "./ReportRows.ts"
 import { type Evidence, type KeptEvidence, profileItem, type Report } from "./ReportTypes.ts"
@@ -64,7 +65,7 @@ const evidenceOf = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, reports
 export const make = (sql: SqlClient.SqlClient) => ({
   /**
    * Returns those of an author's posts that exist, or were deleted less than `graceMinutes` ago. With a reader, only
-   * those that were written for them, whoever blocks whom.
+   * those that were written for them, whoever blocks whom, or that they could read so short a time ago.
    */
   reportablePosts: (
     author: AccountId,
@@ -73,6 +74,8 @@ export const make = (sql: SqlClient.SqlClient) => ({
   ): Stored<ReadonlyArray<Post>> => {
     const isForReader = reader === undefined ? sql`true` : sql`(${sql.literal(isOpen("p"))}
       OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${String(reader)}::text))
+      OR (SELECT ${sql.literal(`${readsRootOf("reader.id", "p")} OR ${hadReader("reader.id", "p")}`)}
+        FROM (SELECT ${reader}::bigint AS id) reader)
       OR EXISTS (SELECT FROM follows WHERE follower = ${reader} AND active
         AND followee = CASE WHEN ${sql.literal(isFollowersOnly("p"))} THEN p.author ELSE ${
           sql.literal(groupOf("p"))

@@ -14,7 +14,7 @@ import * as IdLead from "../../clock/IdLead.ts"
 import * as Moments from "../../db/Moments.ts"
 import * as OpenTransactions from "../../db/OpenTransactions.ts"
 import { operations, type Sql, storable } from "../../db/Statement.ts"
-import { isOpenToFollowers } from "../../posts/AudienceSql.ts"
+import { isComment, isOpenToFollowers } from "../../posts/AudienceSql.ts"
 import { changeKinds } from "../../posts/PostChanges.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
@@ -114,7 +114,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     for (
       const post of ids.length === 0
         ? []
-        : yield* postsOf(sql, ids, sql`AND ${sql.literal(isOpenToFollowers("p"))}`)
+        : yield* postsOf(sql, ids, sql`AND ${sql.literal(`(${isOpenToFollowers("p")} OR ${isComment("p")})`)}`)
     ) {
       const comment = commentFor(post)
       if (comment !== undefined) counts[yield* flag(post, comment)]++

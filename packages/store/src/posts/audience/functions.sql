@@ -18,14 +18,28 @@ RETURN (visibility = 2);
 CREATE FUNCTION is_open_to_followers(visibility smallint) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
 RETURN (visibility <= 2);
 
--- Only for what holds for both. Otherwise use one of the next two.
+-- It also holds for comments and "only me". Prefer is_message or is_in_private_group.
 CREATE FUNCTION is_message_or_in_private_group(visibility smallint) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
 RETURN (visibility = 3);
 
+-- Whether a post is in a group, a comment, or "only me".
+CREATE FUNCTION has_audience_mark(parts jsonb) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
+RETURN COALESCE((parts ?| '{group,commentOn,onlyMe}'::text[]), false);
+
 -- Whether a post is a direct message.
 CREATE FUNCTION is_message(visibility smallint, parts jsonb) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
-RETURN (is_message_or_in_private_group(visibility) AND ((parts -> 'group'::text) IS NULL));
+RETURN (is_message_or_in_private_group(visibility) AND (NOT has_audience_mark(parts)));
 
 -- Whether a post is in a private group.
 CREATE FUNCTION is_in_private_group(visibility smallint, parts jsonb) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
 RETURN (is_message_or_in_private_group(visibility) AND ((parts -> 'group'::text) IS NOT NULL));
+
+-- Whether somebody may read the comments on a post, which counts as at most followers-only. Null if it has no row.
+CREATE FUNCTION reads_comments_on(who bigint, root bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
+BEGIN
+  RETURN (
+    SELECT p.deleted_at IS NULL AND (p.author = who OR is_open_to_followers(p.visibility) AND (
+      EXISTS (SELECT FROM follows WHERE follower = who AND followee = p.author AND active)
+      OR EXISTS (SELECT FROM post_mentions WHERE account = who AND post_id = root)))
+    FROM posts p WHERE p.id = root);
+END $$;

@@ -12,6 +12,7 @@ import * as JsonText from "../../../http/json/JsonText.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route, route, token } from "../../../http/Route.ts"
 import * as CustomInput from "../../activities/CustomInput.ts"
+import * as AudienceRoutes from "../../audience/AudienceRoutes.ts"
 import * as FeedInput from "../../feeds/FeedInput.ts"
 import { PollInput } from "../../polls/PollInput.ts"
 import * as FormatInput from "../../posts/formatting/FormatInput.ts"
@@ -149,6 +150,12 @@ const batches: ReadonlyArray<Batch & { readonly action: Action }> = [{
   path: "/custom",
   summary: "Merge into the custom fields of many posts of the app, each as `PATCH /api/x/statuses/:id/custom` does",
   change: Schema.Struct({ ...names, custom: CustomInput.Custom })
+}, {
+  action: "narrow",
+  method: "PUT",
+  path: "/audience",
+  summary: "Give many posts of the app fewer readers, each as `PUT /api/x/statuses/:id/audience` does",
+  change: Schema.Struct({ ...names, ...AudienceRoutes.parameters })
 }, {
   action: "delete",
   method: "POST",

@@ -23,6 +23,7 @@ const actions = {
   read: "GET /api/v1/statuses/:id",
   edit: "PUT /api/v1/statuses/:id",
   merge: "PATCH /api/x/statuses/:id/custom",
+  narrow: "PUT /api/x/statuses/:id/audience",
   delete: "DELETE /api/v1/statuses/:id"
 }
 

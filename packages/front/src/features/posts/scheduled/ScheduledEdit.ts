@@ -49,10 +49,11 @@ export const draftOf = Effect.fnUntraced(function*(
     in_reply_to_id: before.replyTo?.toString() ?? null,
     group_id: kept.group_id ?? null,
     feeds: null,
+    as_comment: false,
     ...request.fields,
     ...sent.poll && { poll: pollOf(sent, kept.poll) },
     status: HandedBack.restoredIn(sent.status ?? kept.text, before, group?.username, deps.settings.publicUrl),
-    visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
+    visibility: (yield* decodeVisibility(request.fields)).visibility || (kept.audience ?? kept.visibility)
   }
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
   // An external id and feeds belong to the app that scheduled the post, whichever app edits it.

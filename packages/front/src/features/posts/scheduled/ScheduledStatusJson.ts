@@ -45,6 +45,7 @@ export const allParamsOf = ({ draft, group }: ScheduledPost, addresses: Addresse
   ...paramsOf(draft),
   ...groupParamsOf(draft, group?.username, addresses),
   ...quoteParamsOf(draft),
+  ...PartsJson.ofAudience(draft),
   ...PartsJson.ofScheduled(draft.parts, addresses)
 })
 

@@ -10,6 +10,7 @@ import { eventually } from "../../../fixtures/FrontFixture.ts"
 import { upload } from "../../../fixtures/Pictures.ts"
 import {
   activePeople,
+  count,
   filteredWord,
   nameOf,
   newWord,
@@ -101,7 +102,12 @@ const someWords = (story: Story, by: Viewer, addressedShare: number) => {
 
 const someText = (story: Story, by: Viewer): Text => {
   const { random } = story
-  const [parent, quoted] = [0.3, 0.2].map((share) => random.chance(share) ? somePost(story, by) : undefined)
+  const [answered, quoted] = [0.3, 0.2].map((share) => random.chance(share) ? somePost(story, by) : undefined)
+  const commentable = postsOf(story).filter((post) => Oracle.commentRootOf(story.model, post) !== undefined)
+  const commented = random.chance(0.25)
+    ? mostly(story, commentable, (post) => Groups.mayOpen(story.model, by.id, post))
+    : undefined
+  const parent = commented ?? answered
   const words = someWords(story, by, parent ?? quoted ? 0.15 : 0.55)
   return {
     ...words,
@@ -109,7 +115,9 @@ const someText = (story: Story, by: Viewer): Text => {
     hinted: parent === undefined ? words.hinted : undefined,
     author: by.id,
     isFormatted: random.chance(0.3),
-    visibility: random.weighted({ public: 6, unlisted: 1, private: 1.5, direct: 1.5 }),
+    visibility: commented
+      ? "comment"
+      : random.weighted({ public: 6, unlisted: 1, private: 2.5, direct: 1.5, comment: 0.2, only_me: 0.5 }),
     chosen: random.chance(words.addressed ?? parent ?? quoted ? 0.05 : 0.45) ? someGroup(story, by) : undefined,
     replyTo: parent?.id ?? null,
     quoteOf: quoted?.id ?? null
@@ -141,10 +149,12 @@ const record = (story: Story, status, text: Text, placed: Writing.Placed, recipi
   if (status.poll === null) voters.delete(id)
   else voters.set(id, new Set())
   assert.deepStrictEqual(
-    { group: status.group?.id, visibility: status.visibility },
+    { group: status.group?.id, visibility: status.visibility, audience: status.audience, root: status.comment_on },
     {
       group: placed.group?.toString(),
-      visibility: placed.group && placed.visibility === "direct" ? "private" : placed.visibility
+      visibility: (placed.group ?? placed.commentOn) && placed.visibility === "direct" ? "private" : placed.visibility,
+      audience: placed.commentOn ? "comment" : placed.onlyMe ? "only_me" : undefined,
+      root: placed.commentOn?.toString()
     },
     "the post is for those whom its author chose (I20)"
   )
@@ -224,6 +234,30 @@ const edit = Effect.fnUntraced(function*(story: Story, by: Viewer) {
   })
   if (edited === undefined) return
   record(story, edited, text, old, [...Oracle.mentionedIn(model, old), ...Writing.recipientsOf(model, old, text)])
+})
+
+const someTarget = ({ random }: Story) => random.weighted({ unlisted: 1, private: 3, only_me: 2 })
+
+const narrow = Effect.fnUntraced(function*(story: Story, anybody: Viewer) {
+  const { model, random } = story
+  const visibility = someTarget(story)
+  const old = mostly(story, postsOf(story), (one) => Writing.mayNarrow(one, visibility) && !one.onlyMe)
+  if (old === undefined) return
+  const by = activePeople(story).find(({ id }) => id === old.author && random.chance(0.9)) ?? anybody
+  const isAllowed = old.author === by.id && Writing.mayNarrow(old, visibility)
+  if (yield* send(story, by, isAllowed, `PUT /api/x/statuses/${old.id}/audience`, { visibility })) {
+    Oracle.narrow(model, old.id, visibility)
+    count(story, "narrowed")
+  }
+})
+
+const limitPast = Effect.fnUntraced(function*(story: Story, by: Viewer) {
+  const [path, visibility] = ["/api/x/audience/past", someTarget(story)]
+  yield* send(story, by, true, `POST ${path}`, { visibility })
+  yield* eventually(story.client.ok("GET", path, by), ({ state }) => state === "done")
+  for (const post of postsOf(story)) {
+    if (post.author === by.id && Writing.mayNarrow(post, visibility)) Oracle.narrow(story.model, post.id, visibility)
+  }
 })
 
 const schedule = Effect.fnUntraced(function*(story: Story, by: Viewer) {
@@ -335,6 +369,8 @@ export const steps = {
   edit: [8, edit],
   redraft: [5, (story: Story, by: Viewer) => remove(story, by, true)],
   remove: [1, (story: Story, by: Viewer) => remove(story, by, false)],
+  narrow: [8, narrow],
+  limitPast: [0.5, limitPast],
   schedule: [5, schedule],
   fallDue: [3, fallDue],
   sendNow: [2, sendNow],

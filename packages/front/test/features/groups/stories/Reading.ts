@@ -39,6 +39,7 @@ const makeReader = (story: Story, viewer: Viewer) => {
     for (const word of words) if (!allowed.has(word)) throw leak(path, word)
     count(story, "reads")
     if (words.length > 0) count(story, `texts in ${kind}`)
+    if (text.includes('"audience":"comment"')) count(story, `comments in ${kind}`)
     if (words.some((word) => secrets.has(word))) count(story, `private texts in ${kind}`)
   }
 
@@ -254,7 +255,7 @@ const profile = (person: bigint) =>
   Effect.fnUntraced(function*(reader: Reader) {
     const { get, listed, me, model, page, shown } = reader
     const path = `/api/v1/accounts/${person}`
-    const isTheirs = (post: Post) => post.author === person && post.visibility !== "direct"
+    const isTheirs = (post: Post) => post.author === person && (post.visibility !== "direct" || !!post.onlyMe)
     yield* page("profiles", `${path}/statuses`, shown(isTheirs, { profile: person }))
     const about = [`${path}/endorsements`, `${path}/following`, `/api/x/accounts/${person}/common`]
     if (me !== person) { for (const one of about) yield* without(reader, one, closedTo(reader)) }

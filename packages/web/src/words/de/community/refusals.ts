@@ -48,6 +48,9 @@ export const refusals: Words["refusals"] = {
     unclear_audience:
       "Es ist unklar, für wen das ist. Setz den @Namen ohne Formatierung an den Anfang oder lass das @ weg.",
     private_post: "Dieser Beitrag ist nicht öffentlich und kann dort nicht gezeigt werden.",
+    no_comments: "Dieser Beitrag kann nicht kommentiert werden.",
+    cannot_narrow: "Die Sichtbarkeit dieses Beitrags lässt sich nicht ändern.",
+    cannot_widen: "Die Sichtbarkeit eines Beitrags lässt sich nicht erweitern.",
     cannot_quote: "Du darfst diesen Beitrag nicht zitieren.",
     safety_mode: "Zurzeit können nur Leute antworten oder zitieren, denen diese Person folgt.",
     mention_required: "Eine Direktnachricht muss die zitierte Person erwähnen.",

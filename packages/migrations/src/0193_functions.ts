@@ -90,12 +90,78 @@ BEGIN
     AND NOT EXISTS (SELECT FROM followed_tags f WHERE f.tag = NEW.tag AND f.id < NEW.id);
   RETURN NULL;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION cached_notified_follow()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_sort TO 'off'
+AS $function$
+BEGIN
+  IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
+  IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
+    SELECT FROM unnest(
+      '{4, 5, 6, 7, 11}'::smallint[]
+    ) k, LATERAL (
+      SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
+    WHERE n.from_account = NEW.followee
+  ) OR EXISTS (
+    SELECT FROM (
+      SELECT object FROM notifications WHERE account = NEW.follower AND kind = 4 ORDER BY object DESC LIMIT 100
+    ) n, post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL
+  ) THEN
+    PERFORM log_notified_among(ARRAY[NEW.follower]);
+  END IF;
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION cached_notified_post()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+DECLARE
+  people bigint[] := notified_by(OLD.author, OLD.id);
+BEGIN
+  IF TG_OP = 'UPDATE' AND NEW.deleted_at IS NULL AND (NEW.author, NEW.visibility, NEW.mentions, NEW.conversation)
+      IS NOT DISTINCT FROM (OLD.author, OLD.visibility, OLD.mentions, OLD.conversation) THEN
+    people := ARRAY(SELECT p FROM unnest(people) p WHERE EXISTS (SELECT FROM filters WHERE account = p OFFSET 0));
+  ELSIF EXISTS (
+    SELECT FROM unnest('{0, 1, 12}'::smallint[]) k, LATERAL (
+      SELECT FROM notifications WHERE account = OLD.author AND kind = k AND object = OLD.id ORDER BY from_account LIMIT 1) n
+  ) THEN
+    people := people || OLD.author;
+  END IF;
+  IF is_followers_only(OLD.visibility) AND (NEW.deleted_at, NEW.visibility, NEW.mentions)
+      IS DISTINCT FROM (OLD.deleted_at, OLD.visibility, OLD.mentions) THEN
+    people := people || notified_of_comments(OLD.id, coalesce(OLD.conversation, OLD.id));
+  END IF;
+  PERFORM log_people('notifications', people);
+  RETURN NULL;
+END $function$`,
   `CREATE OR REPLACE FUNCTION cached_receiver_changed()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
   PERFORM log_notified_among(array_agg((to_jsonb(coalesce(NEW, OLD)) ->> name)::bigint)) FROM unnest(TG_ARGV) name;
+  RETURN NULL;
+END $function$`,
+  `CREATE OR REPLACE FUNCTION cached_sender_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  changed bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
+BEGIN
+  PERFORM log_people('notifications', notified_by(changed, NULL));
+  IF TG_OP = 'DELETE' THEN PERFORM log_notified_among(ARRAY(SELECT account FROM account_roles)); END IF;
+  IF EXISTS (SELECT FROM group_events WHERE group_id = changed)
+      OR TG_OP <> 'INSERT' AND EXISTS (SELECT FROM groups WHERE account = changed)
+      OR EXISTS (
+        SELECT FROM (SELECT id, visibility FROM posts WHERE author = changed AND deleted_at IS NULL ORDER BY id DESC LIMIT 500) p
+        WHERE is_followers_only(p.visibility) AND EXISTS (
+          SELECT FROM posts c WHERE c.reply_to = p.id AND c.parts -> 'commentOn' IS NOT NULL OFFSET 0)) THEN
+    PERFORM log_cache_change('allNotifications', '');
+  END IF;
   RETURN NULL;
 END $function$`,
   `CREATE OR REPLACE FUNCTION check_none_missed(wanted bigint, written bigint)
@@ -260,9 +326,10 @@ END $function$`,
  STABLE
 AS $function$
 BEGIN
-  IF parts -> 'group' IS NULL THEN RETURN '{}'; END IF;
-  RETURN jsonb_build_object('group', parts -> 'group',
-    'groupMentions', jsonb_path_query_array(parts, '$.groupMentions[*].id'));
+  IF parts IS NULL THEN RETURN '{}'; END IF;
+  RETURN jsonb_strip_nulls(jsonb_build_object('group', parts -> 'group', 'commentOn', parts -> 'commentOn', 'onlyMe', parts -> 'onlyMe',
+    'groupMentions', CASE WHEN has_audience_mark(parts) THEN jsonb_path_query_array(parts, '$.groupMentions[*].id') END,
+    'narrowed', CASE WHEN parts -> 'narrowed' IS NOT NULL THEN coalesce(parts #> '{narrowed,quietVersion}', '0') END));
 END $function$`,
   `CREATE OR REPLACE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean)
  RETURNS void
@@ -306,7 +373,7 @@ $function$`,
 AS $function$
   SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
   UNION ALL
-  SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own
+  SELECT number FROM gossip_datacenters WHERE is_message_or_in_private_group(visibility) AND has_audience_mark(parts) AND NOT own
 $function$`,
   `CREATE OR REPLACE FUNCTION gossip_settle(f bigint, e bigint)
  RETURNS integer
@@ -369,6 +436,29 @@ BEGIN
   FROM authors WHERE account = target;
   RETURN NULL;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION group_post_kept_private()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  target bigint;
+BEGIN
+  IF TG_OP = 'INSERT' AND (CASE WHEN has_audience_mark(NEW.parts) THEN NEW.parts -> 'group' IS NOT NULL
+    ELSE NEW.text !~ '^\\s*[@\\uff20]' END) THEN RETURN NEW; END IF;
+  IF NOT has_audience_mark(NEW.parts) THEN
+    SELECT g.account INTO target
+    FROM jsonb_array_elements(NEW.mentions) m JOIN groups g ON g.account = (m ->> 'id')::bigint AND g.private
+    WHERE lower(m ->> 'username') = lower(substring(NEW.text FROM '^\\s*.([A-Za-z0-9_]+)'));
+    IF NOT FOUND THEN RETURN NEW; END IF;
+    NEW.visibility := visibility_number('direct');
+    IF TG_OP = 'INSERT' AND NEW.reply_to IS NULL
+      AND EXISTS (SELECT FROM follows WHERE follower = NEW.author AND followee = target AND active) THEN
+      NEW.parts := coalesce(NEW.parts, '{}') || jsonb_build_object('group', target::text);
+    END IF;
+  END IF;
+  NEW.mentions := NULL;
+  RETURN NEW;
+END $function$`,
   `CREATE OR REPLACE FUNCTION group_request_changed()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -383,6 +473,11 @@ BEGIN
   END IF;
   RETURN NULL;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION has_audience_mark(parts jsonb)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+RETURN COALESCE((parts ?| '{group,commentOn,onlyMe}'::text[]), false)`,
   `CREATE OR REPLACE FUNCTION has_left_chat(person bigint, members bigint[])
  RETURNS boolean
  LANGUAGE plpgsql
@@ -411,6 +506,11 @@ AS $function$
 BEGIN
   RETURN EXISTS (SELECT FROM replicated_rows WHERE table_name = of_table AND key = jsonb_build_object('post_id', post));
 END $function$`,
+  `CREATE OR REPLACE FUNCTION is_message(visibility smallint, parts jsonb)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+RETURN (is_message_or_in_private_group(visibility) AND (NOT has_audience_mark(parts)))`,
   `CREATE OR REPLACE FUNCTION knows_newcomer(receiver bigint, other bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -429,7 +529,8 @@ END $function$`,
  LANGUAGE sql
  IMMUTABLE
 AS $function$
-  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(ARRAY['createdAt', 'group', 'hiddenReplies', 'quotePolicy', 'replyPolicy']) key
+  SELECT jsonb_object_agg(key, parts -> key) FROM unnest(
+    ARRAY['commentOn', 'createdAt', 'group', 'hiddenReplies', 'narrowed', 'onlyMe', 'quotePolicy', 'replyPolicy']) key
   WHERE parts -> key IS NOT NULL
 $function$`,
   `CREATE OR REPLACE FUNCTION limited_verdict(receiver bigint, other bigint)
@@ -627,6 +728,21 @@ BEGIN
   END IF;
   RETURN greatest(result, keeps_out(receiver, other)::int);
 END $function$`,
+  `CREATE OR REPLACE FUNCTION notified_of_comments(root bigint, thread bigint)
+ RETURNS bigint[]
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  replies_max CONSTANT int := 1000;
+  replies int;
+  people bigint[];
+BEGIN
+  SELECT count(DISTINCT c.id), array_agg(DISTINCT person) FILTER (WHERE person IS NOT NULL) INTO replies, people
+  FROM (SELECT id, author, parts FROM posts WHERE conversation = thread AND deleted_at IS NULL LIMIT replies_max) c
+  LEFT JOIN LATERAL unnest(CASE WHEN c.parts ->> 'commentOn' = root::text THEN notified_by(c.author, c.id) END) person ON true;
+  IF replies = replies_max THEN PERFORM log_cache_change('allNotifications', ''); END IF;
+  RETURN people;
+END $function$`,
   `CREATE OR REPLACE FUNCTION notify_about(people bigint[], of_kind integer, subject bigint, sender bigint, of_group text)
  RETURNS void
  LANGUAGE sql
@@ -808,6 +924,18 @@ BEGIN
   FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM notified WHERE NOT filtered GROUP BY account) n
   CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION reads_comments_on(who bigint, root bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+BEGIN
+  RETURN (
+    SELECT p.deleted_at IS NULL AND (p.author = who OR is_open_to_followers(p.visibility) AND (
+      EXISTS (SELECT FROM follows WHERE follower = who AND followee = p.author AND active)
+      OR EXISTS (SELECT FROM post_mentions WHERE account = who AND post_id = root)))
+    FROM posts p WHERE p.id = root);
+END $function$`,
   `CREATE OR REPLACE FUNCTION record_group_event(of_group bigint, of_kind integer, person bigint, other bigint)
  RETURNS void
  LANGUAGE plpgsql
@@ -919,6 +1047,26 @@ BEGIN
   RETURN EXISTS (SELECT FROM blocks WHERE account = receiver AND target = of_group)
     OR EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = of_group AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
+END $function$`,
+  `CREATE OR REPLACE FUNCTION uncount_private()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  change integer := CASE WHEN TG_OP = 'INSERT' THEN 1 ELSE -1 END;
+BEGIN
+  IF TG_OP = 'INSERT' AND (NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' AND NEW.repost_of IS NOT NULL THEN
+    UPDATE reposts SET private = true WHERE account = NEW.author AND post_id = NEW.repost_of AND wrapper = NEW.id;
+  END IF;
+  IF is_remote(NEW.id) THEN RETURN NULL; END IF;
+  UPDATE authors SET statuses = statuses - change WHERE account = NEW.author;
+  IF NEW.repost_of IS NOT NULL THEN
+    UPDATE post_counts SET reposts = reposts - change, private_reposts = private_reposts + change WHERE post_id = NEW.repost_of;
+  ELSIF NEW.reply_to IS NOT NULL AND NEW.parts -> 'group' IS NULL AND NEW.parts -> 'commentOn' IS NULL THEN
+    UPDATE post_counts SET replies = replies - change WHERE post_id = NEW.reply_to;
+  END IF;
+  RETURN NULL;
 END $function$`,
   `CREATE OR REPLACE FUNCTION used_machines()
  RETURNS TABLE(machine integer, used_until bigint)

@@ -1,0 +1,64 @@
+/** A narrowing takes effect in other cells while restrictions wait, and repair finds one that was lost. */
+import { assert, describe, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { rows } from "../answers/Site.ts"
+import * as EventStream from "../EventStream.ts"
+import * as People from "../People.ts"
+import * as Cells from "./Cells.ts"
+
+const loses = (reader, post) =>
+  People.until(`${reader.name} loses the post`, reader.status(post.id), ({ status }) => status !== 200)
+
+describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s", (_, rowMillis) => {
+  it.live(
+    "follow a narrowing at once, repair a lost one, and send no events for a limit of past posts",
+    Cells.run(function*(cells) {
+      const { east, south, west } = cells
+      const [author, follower, blocked] = [yield* cells.join(east), yield* cells.join(west), yield* cells.join(west)]
+      const strangers = [yield* cells.join(west), yield* cells.join(south)]
+      yield* cells.settle
+      yield* follower.send("POST", `/v1/accounts/${author.id}/follow`)
+      yield* cells.settle
+      const narrow = ({ id }, visibility) => author.send("PUT", `/x/statuses/${id}/audience`, { visibility })
+      const posts = yield* Effect.forEach(
+        ["first", `@${follower.name} second`, "lost", "past"],
+        (text) => author.post(text)
+      )
+      const [first, second, lost, past] = posts
+      yield* cells.settle
+      for (const post of posts) {
+        for (const one of strangers) assert.strictEqual((yield* one.status(post.id)).status, 200)
+      }
+      const home = yield* Cells.listen(follower)
+      const everybody = yield* EventStream.listen(strangers[0], "/api/v1/streaming/public")
+
+      for (const from of ["east", "south"]) cells.stop(from, "west", "poll", "tables")
+      yield* author.send("POST", `/v1/accounts/${blocked.id}/block`)
+      yield* narrow(first, "private")
+      yield* narrow(second, "only_me")
+      for (const stranger of strangers) yield* loses(stranger, first)
+      yield* loses(follower, second)
+      yield* Cells.receives(everybody, first.id)
+      yield* Cells.receives(home, second.id)
+      yield* Cells.holds(west, "EXISTS (SELECT FROM gossip_waiting)")
+      cells.resumeAll()
+      yield* cells.settle
+      yield* People.until("the follower's read", follower.status(first.id), ({ status }) => status === 200)
+
+      // A cell of 0.11 stores the version, and neither the visibility nor the parts.
+      yield* narrow(lost, "private")
+      yield* cells.settle
+      yield* rows(west, `UPDATE posts SET visibility = 0, parts = NULL WHERE id = ${lost.id}`)
+      yield* Cells.holds(west, `(SELECT is_followers_only(visibility) FROM posts WHERE id = ${lost.id})`)
+
+      yield* author.send("POST", "/x/audience/past", { visibility: "private" })
+      for (const stranger of strangers) yield* loses(stranger, past)
+      yield* cells.settle
+      const last = yield* author.post("last")
+      for (const stream of [home, everybody]) {
+        assert.notInclude(JSON.stringify(yield* Cells.receives(stream, last.id)), past.id)
+      }
+    }, { rowMillis }),
+    240_000
+  )
+})
