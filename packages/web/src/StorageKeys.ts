@@ -12,3 +12,5 @@ export const placeKey = "rookery-place"
 /** The id of the account that has not seen its first steps yet. */
 export const postponedKey = "rookery-first-steps"
 export const visitsKey = "rookery-visits"
+/** One for each account that has sent a comment: the id follows. */
+export const commentOfferKey = "rookery-comment-offer"

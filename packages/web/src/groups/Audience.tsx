@@ -1,12 +1,16 @@
 /** Tells the composer who will see a draft, by the rules of the server (front's `groups/GroupInput.ts`). */
 import * as FormattedAddressing from "@rookery/domain/formatting/FormattedAddressing"
 import * as Addressing from "@rookery/domain/groups/Addressing"
-import { useQuery } from "@tanstack/react-query"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import type { Post } from "../api/Api.ts"
+import type { Account, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { rootBelow } from "../audience/Comments.ts"
+import { useAudienceTexts, useReaders } from "../audience/Texts.ts"
+import type { Visibility } from "../audience/Visibility.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { useIsMembersOnly } from "../logIn/MembersOnly.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { nameOf } from "../posts/Addresses.ts"
@@ -14,9 +18,10 @@ import { useQuoted } from "../quotes/DraftQuote.tsx"
 import { rulesOf } from "../replies/Rules.ts"
 import { useBarrier } from "../replies/useBarrier.ts"
 import { useWords } from "../words/Words.ts"
-import { type Draft, formatSent, type Part, type Visibility } from "../write/drafts/Draft.ts"
+import { type Draft, formatSent, type Part } from "../write/drafts/Draft.ts"
 import { isBlank, partsOf } from "../write/drafts/ThreadParts.ts"
 import { WriteIcon } from "../write/Icons.tsx"
+import { parentQuery } from "../write/Queries.ts"
 import { type Group, groupOf, isMember, mayStartThreads } from "./Group.ts"
 import { JoinButton } from "./JoinButton.tsx"
 import { placeOf, visibilityIn } from "./Place.ts"
@@ -33,6 +38,8 @@ export interface Audience {
   /** What the author can choose. */
   readonly groups: ReadonlyArray<Group>
   readonly visibilities: ReadonlyArray<Visibility>
+  /** For a comment: the author whose readers will see it, unless that is the writer or is not loaded. */
+  readonly commented: Account | undefined
   /** Why the draft cannot be sent. */
   readonly problem: string | undefined
 }
@@ -45,6 +52,13 @@ const namesIn = (draft: Draft, { pictures, text, warning = "" }: Part, host: str
       : { text, spoiler: warning, format: formatSent(draft, text) },
     host
   )
+
+const useCommented = ({ visibility }: Draft, parent: Post | undefined): Account | undefined => {
+  const me = useMe()?.id
+  const id = visibility === "comment" ? parent && rootBelow(parent) : undefined
+  const root = useQuery({ ...parentQuery(useApi(), useQueryClient(), id ?? ""), enabled: id !== undefined }).data
+  return root?.account.id === me ? undefined : root?.account
+}
 
 /** `draft` has its defaults. `published` is the post as it is now, if the draft edits one. */
 export const useAudience = (draft: Draft, parent: Post | undefined, published: Draft | undefined): Audience => {
@@ -63,6 +77,7 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
     )
   })
   const named = addressed[0]?.named
+  const commented = useCommented(draft, parent)
   const quoted = useQuoted(draft).data
   const replyBarrier = useBarrier("reply", isPublished ? undefined : parent)
   const quoteBarrier = useBarrier("quote", isPublished ? undefined : quoted)
@@ -97,6 +112,7 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
     isGone,
     groups: [...new Set([...isFree ? mine : mine.filter((one) => one.id === inherited), ...group ? [group] : []])],
     visibilities,
+    commented,
     problem: problemOf() ?? replyBarrier ?? quoteBarrier
   }
 }
@@ -105,7 +121,7 @@ const iconOf = ({ group, problem }: Audience, visibility: Visibility): ReactNode
   if (problem !== undefined) return <Icon name="info" />
   if (group?.visibility === "public") return <Icon name="users" />
   if (visibility === "direct") return <Icon name="envelope" />
-  return visibility === "private" ? <Icon name="lock" /> : <WriteIcon name="globe" />
+  return visibility === "public" || visibility === "unlisted" ? <WriteIcon name="globe" /> : <Icon name="lock" />
 }
 
 interface AudienceNoteProps {
@@ -117,11 +133,13 @@ interface AudienceNoteProps {
 
 /** Says in a sentence who will see the post, or why it cannot be sent. */
 export const AudienceNote = ({ audience, button, visibility }: AudienceNoteProps): ReactNode => {
-  const { group, problem } = audience
+  const { commented, group, problem } = audience
   const texts = useGroupTexts()
+  const { commentOn } = useAudienceTexts()
+  const readers = useReaders()
   const narrower = useIsMembersOnly() ? texts.membersOnly : undefined
   const text = group === undefined
-    ? { ...texts.readers, ...narrower?.readers }[visibility]
+    ? commented === undefined ? readers[visibility] : commentOn(nameOf(commented))
     : { ...texts.audience, ...narrower?.audience }[group.visibility](nameOf(group))
   const sentence = (
     <>

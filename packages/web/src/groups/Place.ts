@@ -1,6 +1,8 @@
 /** Where a draft goes, and what else its author can choose. */
 import type { Post } from "../api/Api.ts"
-import { type Draft, visibilities, type Visibility } from "../write/drafts/Draft.ts"
+import { rootBelow } from "../audience/Comments.ts"
+import type { Visibility } from "../audience/Visibility.ts"
+import { type Draft, visibilities, withComment } from "../write/drafts/Draft.ts"
 import { type Group, groupOf, privateGroupOf } from "./Group.ts"
 
 interface Facts {
@@ -27,6 +29,7 @@ export const placeOf = ({ draft, isPublished, named, parent, quoted }: Facts): P
   // The rest of a thread answers its published posts.
   if (isPublished || draft.published !== undefined) return fixed(draft.group)
   if (parent !== undefined) {
+    if (rootBelow(parent) !== undefined) return { id: undefined, isFree: false, visibilities: withComment }
     const id = groupOf(parent)?.id
     if (id === undefined || id === named) return fixed(id)
     return { id: draft.visibility === "direct" ? undefined : id, isFree: false, visibilities: ["direct"] }

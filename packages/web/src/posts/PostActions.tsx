@@ -1,6 +1,7 @@
 /** The row of buttons below a post. Visitors get links to the log-in page instead. */
 import { lazy, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
+import { visibilityOf } from "../audience/Visibility.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { EmojiChooser } from "../emoji/EmojiButton.tsx"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
@@ -101,7 +102,8 @@ export const PostActions = ({ entry, post, threadCount }: PostActionsProps): Rea
   const { words } = useLocale()
   const toggle = useToggle(post)
   const setLike = useLike(post)
-  const { bookmarked, favourited, favouritesCount, reblogsCount, visibility } = post
+  const { bookmarked, favourited, favouritesCount, reblogsCount } = post
+  const visibility = visibilityOf(post)
   // A group counts whole threads. The post's own counter has hidden replies, and lacks the replies to replies.
   const repliesCount = groupOf(post) && !post.inReplyToId ? threadCount ?? 0 : post.repliesCount
   const path = pathOfPost(post)

@@ -5,6 +5,7 @@ import { useContext } from "react"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
+import { visibilityOf } from "../audience/Visibility.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { forYouItems } from "../forYou/Reasons.ts"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
@@ -38,7 +39,7 @@ const rewrite = async ({ api, me, post, queries }: Context): Promise<void> => {
   const target = new URLSearchParams({
     ...(post.inReplyToId ? { reply: post.inReplyToId } : {}),
     again: post.id,
-    ...(draft.group === undefined ? { visibility: post.visibility } : { group: draft.group })
+    ...(draft.group === undefined ? { visibility: visibilityOf(post) } : { group: draft.group })
   }).toString()
   // The draft comes first, so that the text is never lost.
   save(localStorage, keyOf(me, target), { draft, at: Date.now() })
@@ -56,8 +57,8 @@ const editItems = ({ api, post, queries, words }: Context): ReadonlyArray<MenuIt
   }
   return [
     { id: "edit", icon: "pencil", label: words.write.edit, href: `/write?edit=${post.id}` },
-    // The server pins no posts that only mentioned people or members see.
-    ...(post.visibility === "direct" || isInPrivateGroup(post)
+    // The server pins only posts that all the author's followers can see.
+    ...(post.visibility === "direct" || post.audience !== undefined || isInPrivateGroup(post)
       ? []
       : [{
         id: "pin",

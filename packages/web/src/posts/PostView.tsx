@@ -1,6 +1,7 @@
 /** One post, as in all lists and threads. */
 import { memo, type ReactNode, useCallback, useContext } from "react"
 import type { Post } from "../api/Api.ts"
+import { isMessage, visibilityOf } from "../audience/Visibility.ts"
 import { Name } from "../community/CustomEmoji.tsx"
 import { withoutFirstName } from "../conversations/Chats.ts"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
@@ -87,7 +88,7 @@ interface PostViewProps {
 export const Byline = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const { account, editedAt, visibility } = post
-  const audience = isInPrivateGroup(post) ? words.group.membersOnly : words.visibility[visibility]
+  const audience = isInPrivateGroup(post) ? words.group.membersOnly : words.visibility[visibilityOf(post)]
   return (
     <header className="post-byline">
       <a className="post-author" href={pathOfAccount(account)}>
@@ -98,9 +99,10 @@ export const Byline = ({ post }: { readonly post: Post }): ReactNode => {
       </a>
       {(visibility === "private" || visibility === "direct") && (
         <span role="img" aria-label={audience} title={audience}>
-          <Icon name={visibility === "direct" ? "envelope" : "lock"} />
+          <Icon name={isMessage(post) ? "envelope" : "lock"} />
         </span>
       )}
+      {post.audience === "only_me" && <span className="post-time" aria-hidden="true">{audience}</span>}
       <a className="post-time" href={pathOfPost(post)}>
         <Time at={post.createdAt} isBrief />
       </a>

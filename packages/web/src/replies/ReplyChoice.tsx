@@ -7,7 +7,7 @@ import { useChoiceTexts, useReplyTexts } from "./Texts.ts"
 export const useReplyChoice = (draft: Draft, onChange: (changes: Partial<Draft>) => void): PolicyChoice | undefined => {
   const texts = useReplyTexts()
   const choices = useChoiceTexts(draft.group !== undefined)
-  if (draft.visibility === "direct" || draft.published !== undefined) return undefined
+  if (draft.visibility === "direct" || draft.visibility === "only_me" || draft.published !== undefined) return undefined
   const chosen = draft.replyPolicy ?? "everybody"
   const field = (
     <label className="select">

@@ -1,5 +1,6 @@
 /** Orders the posts of a timeline for reading: a reply stands under the post that it answers. */
 import type { Post } from "../api/Api.ts"
+import { isMessage } from "../audience/Visibility.ts"
 
 export interface Row {
   readonly post: Post
@@ -15,7 +16,7 @@ export interface Row {
 export const shortMax = 5
 
 /** Messages have their own pages. The API has them in home too, as other apps expect. */
-export const isForHome = (post: Post): boolean => post.visibility !== "direct"
+export const isForHome = (post: Post): boolean => !isMessage(post)
 
 const shownOf = (entry: Post): Post => entry.reblog ?? entry
 

@@ -1,6 +1,7 @@
 /** The texts of the app in Arabic. Actions are nouns, so that they fit men and women. */
 import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
+import { audience } from "./ar/community/audience.ts"
 import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
 import { refusals } from "./ar/community/refusals.ts"
@@ -176,7 +177,9 @@ export const ar: Required<Words> = {
     public: "الجميع",
     unlisted: "الجميع، دون الظهور في الخطوط الزمنية العامة",
     private: "المتابعون",
-    direct: "المذكورون في المنشور فقط"
+    direct: "المذكورون في المنشور فقط",
+    comment: "من يرون المنشور الأصلي",
+    only_me: "أنا فقط"
   },
   replies: "الردود",
   likedBy: counted("ar", {
@@ -537,6 +540,7 @@ export const ar: Required<Words> = {
     preferences,
     push,
     quotes,
+    audience,
     replies,
     reports,
     sanctions,

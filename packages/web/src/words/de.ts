@@ -4,6 +4,7 @@
  */
 import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
+import { audience } from "./de/community/audience.ts"
 import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
 import { refusals } from "./de/community/refusals.ts"
@@ -134,7 +135,9 @@ export const de: Required<Words> = {
     public: "Alle",
     unlisted: "Alle, aber nicht in öffentlichen Timelines",
     private: "Follower",
-    direct: "Nur erwähnte Personen"
+    direct: "Nur erwähnte Personen",
+    comment: "Wer den ursprünglichen Beitrag sieht",
+    only_me: "Nur ich"
   },
   replies: "Antworten",
   likedBy: counted("de", { other: "# Gefällt mir" }),
@@ -427,6 +430,7 @@ export const de: Required<Words> = {
     preferences,
     push,
     quotes,
+    audience,
     replies,
     reports,
     sanctions,

@@ -1,6 +1,7 @@
 /** The texts of the app in English. Other languages have the same fields. */
 import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
+import type { audience } from "./en/community/audience.ts"
 import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
 import { refusals } from "./en/community/refusals.ts"
@@ -123,7 +124,14 @@ export const en = {
   filteredBy: (title: string) => `Filtered: ${title}`,
   picture: "Picture",
   activity: "Activity",
-  visibility: { public: "Public", unlisted: "Unlisted", private: "Followers", direct: "Only people mentioned" },
+  visibility: {
+    public: "Public",
+    unlisted: "Unlisted",
+    private: "Followers",
+    direct: "Only people mentioned",
+    comment: "Readers of the original post",
+    only_me: "Only me"
+  },
   replies: "Replies",
   likedBy: counted("en", { one: "# like", other: "# likes" }),
   repostedBy: counted("en", { one: "# repost", other: "# reposts" }),
@@ -413,6 +421,7 @@ export type AreaTexts = WordsOf<{
   preferences: typeof preferences
   push: typeof push
   quotes: typeof quotes
+  audience: typeof audience
   replies: typeof replies
   reports: typeof reports
   sanctions: typeof sanctions

@@ -6,6 +6,7 @@
 import type { Words } from "./en.ts"
 import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
+import { audience } from "./es/community/audience.ts"
 import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
 import { refusals } from "./es/community/refusals.ts"
@@ -135,7 +136,9 @@ export const es: Required<Words> = {
     public: "Todo el mundo",
     unlisted: "Todo el mundo, pero no en cronologías públicas",
     private: "Seguidores",
-    direct: "Solo personas mencionadas"
+    direct: "Solo personas mencionadas",
+    comment: "Quienes ven la publicación original",
+    only_me: "Solo yo"
   },
   replies: "Respuestas",
   likedBy: counted("es", { many: "# de Me gusta", other: "# Me gusta" }),
@@ -425,6 +428,7 @@ export const es: Required<Words> = {
     preferences,
     push,
     quotes,
+    audience,
     replies,
     reports,
     sanctions,

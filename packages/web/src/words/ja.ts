@@ -3,6 +3,7 @@ import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
+import { audience } from "./ja/community/audience.ts"
 import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
 import { refusals } from "./ja/community/refusals.ts"
@@ -128,7 +129,9 @@ export const ja: Required<Words> = {
     public: "全員",
     unlisted: "全員（公開タイムラインには表示しない）",
     private: "フォロワー",
-    direct: "メンションした人のみ"
+    direct: "メンションした人のみ",
+    comment: "元の投稿を見られる人",
+    only_me: "自分のみ"
   },
   replies: "返信",
   likedBy: counted("ja", { other: "いいね#件" }),
@@ -416,6 +419,7 @@ export const ja: Required<Words> = {
     preferences,
     push,
     quotes,
+    audience,
     replies,
     reports,
     sanctions,

@@ -3,6 +3,7 @@ import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
+import { audience } from "./zh/community/audience.ts"
 import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
 import { refusals } from "./zh/community/refusals.ts"
@@ -124,7 +125,14 @@ export const zh: Required<Words> = {
   filteredBy: (title) => `已过滤：${title}`,
   picture: "图片",
   activity: "动态",
-  visibility: { public: "公开", unlisted: "公开，但不进入公共时间线", private: "仅粉丝", direct: "仅提及的人" },
+  visibility: {
+    public: "公开",
+    unlisted: "公开，但不进入公共时间线",
+    private: "仅粉丝",
+    direct: "仅提及的人",
+    comment: "能看到原帖的人",
+    only_me: "仅自己"
+  },
   replies: "回复",
   likedBy: counted("zh", { other: "# 个赞" }),
   repostedBy: counted("zh", { other: "# 次转发" }),
@@ -410,6 +418,7 @@ export const zh: Required<Words> = {
     preferences,
     push,
     quotes,
+    audience,
     replies,
     reports,
     sanctions,

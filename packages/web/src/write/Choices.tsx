@@ -1,12 +1,13 @@
 /** Who can see a post, in which language it is, and when it appears. */
 import type { ReactNode } from "react"
 import { isId } from "../api/Ids.ts"
+import type { Visibility } from "../audience/Visibility.ts"
 import type { Audience } from "../groups/Audience.tsx"
 import { useGroupTexts } from "../groups/Texts.ts"
 import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import type { Draft, Visibility } from "./drafts/Draft.ts"
+import { type Draft, withComment } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 import { languagesFor } from "./Languages.ts"
 
@@ -22,7 +23,9 @@ interface VisibilityChoiceProps {
 export const VisibilityChoice = ({ audience, draft, isFixed, onChange }: VisibilityChoiceProps): ReactNode => {
   const { words } = useLocale()
   const texts = useGroupTexts()
-  const { groups, isGone, visibilities } = audience
+  const { groups, isGone } = audience
+  // A comment that is published, or whose parent is gone.
+  const visibilities = draft.visibility === "comment" ? withComment : audience.visibilities
   const choose = (value: string): void =>
     onChange(
       isId(value) ? { group: value, visibility: undefined } : { group: undefined, visibility: value as Visibility }

@@ -5,6 +5,7 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { CommentOffer } from "../audience/CommentSetting.tsx"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { ConfirmRecipients } from "../conversations/ConfirmRecipients.tsx"
 import { conversationsOf } from "../conversations/Texts.ts"
@@ -217,6 +218,7 @@ export const Composer = (
             onChange={(scheduledAt) => change({ scheduledAt })}
           />
         )}
+        {whole.visibility === "comment" && !isPublished && <CommentOffer isSending={isSending} />}
         {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>
       <footer className="composer-footer">

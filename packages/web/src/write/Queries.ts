@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
 import { type Cursor, nextOf } from "../api/Pages.ts"
 import { instanceQuery, ownAccountQuery, postQuery } from "../api/Queries.ts"
+import { visibilityOf } from "../audience/Visibility.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
 import { type Draft, draftOf, formatOfStored, pictureOf, writtenText } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
@@ -82,15 +83,14 @@ export const rescheduledQuery = (api: Api, id: string) =>
     queryKey: ["rescheduled", id],
     queryFn: async (): Promise<Draft> => {
       const { mediaAttachments, params, scheduledAt } = await api.v1.scheduledStatuses.$select(id).fetch()
-      const { groupId, language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, visibility } =
-        params
+      const { groupId, language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText } = params
       return {
         text: writtenText(params),
         format: formatOfStored(params, writtenText(params)),
         warning: spoilerText === "" ? undefined : spoilerText,
         pictures: mediaAttachments.map(pictureOf),
         isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,
-        visibility,
+        visibility: visibilityOf(params),
         language: language ?? undefined,
         group: groupId,
         quote: quotedStatusId ?? undefined,

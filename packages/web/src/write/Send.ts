@@ -48,7 +48,7 @@ const parametersOf = (draft: Draft) => {
 const parametersOfNew = (draft: Draft, replyTo: string | undefined) => {
   const at = draft.scheduledAt === undefined ? {} : { scheduledAt: new Date(draft.scheduledAt).toISOString() }
   const { replyPolicy, visibility } = draft
-  const policy = replyPolicy === undefined || visibility === "direct" ? {} : { replyPolicy }
+  const policy = replyPolicy === undefined || visibility === "direct" || visibility === "only_me" ? {} : { replyPolicy }
   return { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : { inReplyToId: replyTo }) }
 }
 
@@ -85,6 +85,9 @@ export const editScheduled = async (api: Api, draft: Draft, { replyTo }: Target,
 export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
   api.v1.statuses.$select(id).update({
     ...parametersOf(draft),
+    // An edit does not change who reads a post.
+    visibility: undefined,
+    asComment: undefined,
     mediaIds: draft.pictures.map((picture) => picture.id),
     mediaAttributes: draft.pictures.map((picture) => ({
       id: picture.id,
@@ -106,8 +109,9 @@ const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: num
 export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boolean(post.inReplyToId)): void => {
   void addOwnPost(queries, post, isAnswer)
   const tabs = { posts: !isAnswer, replies: true, media: post.mediaAttachments.length > 0 }
+  const isOnProfile = !isInPrivateGroup(post) && post.audience !== "comment"
   for (const show of ["posts", "replies", "media"] as const) {
-    if (tabs[show] && !isInPrivateGroup(post)) addNewest(queries, { kind: "account", id: post.account.id, show }, post)
+    if (tabs[show] && isOnProfile) addNewest(queries, { kind: "account", id: post.account.id, show }, post)
   }
   addReply(queries, post)
   addToThreads(queries, post, true)

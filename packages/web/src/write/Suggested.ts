@@ -5,11 +5,12 @@ import { findPost } from "../api/Cache.ts"
 import { unlessMissing } from "../api/Errors.ts"
 import { isId } from "../api/Ids.ts"
 import { accountQuery, postQuery } from "../api/Queries.ts"
+import { type Visibility, visibilityOf } from "../audience/Visibility.ts"
 import { groupOf, isMember } from "../groups/Group.ts"
 import { groupQuery } from "../groups/Queries.ts"
 
 /** Fields for the address of the page for writing. */
-type Suggestion = Readonly<{ group?: string; visibility?: "direct" | "private" }>
+type Suggestion = Readonly<{ group?: string; visibility?: Visibility }>
 
 /** Somebody who was removed from a private group a moment ago must not write in public instead. */
 const ofGroup = async (api: Api, queries: QueryClient, id: string): Promise<Suggestion> => {
@@ -23,7 +24,9 @@ const ofPost = async (api: Api, queries: QueryClient, id: string): Promise<Sugge
   const post = found.reblog ?? found
   const group = groupOf(post)
   if (group !== undefined) return ofGroup(api, queries, group.id)
-  return post.visibility === "direct" || post.visibility === "private" ? { visibility: post.visibility } : {}
+  // A new post cannot be a comment.
+  if (post.visibility === "private") return { visibility: "private" }
+  return post.visibility === "direct" ? { visibility: visibilityOf(post) } : {}
 }
 
 const ofPage = async (api: Api, queries: QueryClient, path: string): Promise<Suggestion> => {

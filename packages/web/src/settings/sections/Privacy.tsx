@@ -1,5 +1,6 @@
 /** Who finds the person, and who reads what they write by default. */
 import type { ReactNode } from "react"
+import { CommentSwitch } from "../../audience/CommentSetting.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -60,6 +61,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
             </label>
           ))}
         </fieldset>
+        <CommentSwitch own={own} />
         <PolicyField value={source.quotePolicy} onChange={(quotePolicy) => set({ source: { quotePolicy } })} />
         <Switch
           label={texts.sensitive}

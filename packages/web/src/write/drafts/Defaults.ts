@@ -4,10 +4,13 @@ import { useQuery } from "@tanstack/react-query"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { visibilityBelow } from "../../audience/Comments.ts"
+import type { Visibility } from "../../audience/Visibility.ts"
+import { useMe } from "../../auth/Accounts.ts"
 import { useLocale } from "../../words/Words.ts"
 import { languagesIn } from "../Languages.ts"
 import { defaultsQuery } from "../Queries.ts"
-import { type Draft, type Visibility, visibilityOfReply } from "./Draft.ts"
+import { type Draft, visibilityOfReply } from "./Draft.ts"
 import { partsOf, withParts } from "./ThreadParts.ts"
 
 interface Defaults {
@@ -23,13 +26,14 @@ interface Defaults {
  */
 export const useDefaults = (parent: Post | undefined): Defaults => {
   const { code } = useLocale()
+  const me = useMe()?.id
   const preferences = useQuery(defaultsQuery(useApi())).data?.source
   const statuses = useQuery(instanceQuery(useApi())).data?.configuration.statuses
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.privacy ?? "private"
   return {
     format: statuses?.supportedMimeTypes.includes(contentTypes.markdown) === true ? "markdown" : undefined,
-    visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
+    visibility: parent === undefined ? preferred : visibilityOfReply(visibilityBelow(parent, me), preferred),
     language: preferences?.language ?? languagesIn([navigator.language])[0] ?? code,
     isSensitive: preferences?.sensitive ?? true
   }

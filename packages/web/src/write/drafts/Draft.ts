@@ -2,12 +2,11 @@
 import * as Formats from "@rookery/domain/formatting/Formats"
 import type { Policy } from "@rookery/domain/posts/Policies"
 import type { Account, Entity, Picture, Post, Result } from "../../api/Api.ts"
+import { isMessage, type Visibility, visibilityOf } from "../../audience/Visibility.ts"
 import type { AttachedFile } from "../../files/Attached.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
 import { rulesOf } from "../../replies/Rules.ts"
-
-export type Visibility = Entity<"Status">["visibility"]
 
 export interface DraftPicture {
   readonly id: string
@@ -84,12 +83,13 @@ const contentOf = ({ more = [], pictures, poll, text, warning }: Draft): string 
 /** Whether the author has written something that was not there at the start. */
 export const isChanged = (draft: Draft, start: Draft): boolean => contentOf(draft) !== contentOf(start)
 
-/** From the most open to the most private. */
-export const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
+/** From the most open to the most private. Only some replies can be comments. */
+export const withComment: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "comment", "direct", "only_me"]
+export const visibilities = withComment.filter((one) => one !== "comment")
 
 /** A reply is as private as the post that it answers, or more if the author's preference is. */
 export const visibilityOfReply = (parent: Visibility, preferred: Visibility): Visibility =>
-  visibilities[Math.max(visibilities.indexOf(parent), visibilities.indexOf(preferred))]!
+  withComment[Math.max(withComment.indexOf(parent), withComment.indexOf(preferred))]!
 
 type Author = Pick<Account, "acct" | "id">
 
@@ -104,8 +104,8 @@ const mentionsOf = (parent: Post, me: Author): string => {
 }
 
 /** Who gets a direct reply without a question: the author of the post, and whoever has got it as a message. */
-const recipientsOfReply = ({ account, mentions, visibility }: Post): ReadonlyArray<string> =>
-  [account, ...(visibility === "direct" ? mentions : [])].map(({ id }) => id)
+const recipientsOfReply = (parent: Post): ReadonlyArray<string> =>
+  [parent.account, ...(isMessage(parent) ? parent.mentions : [])].map(({ id }) => id)
 
 /** What a reply starts with. `me` is its author. */
 export const replyTo = (parent: Post, me: Author): Draft => ({
@@ -160,8 +160,8 @@ export const draftOf = (post: Post, text: string): Draft => ({
   warning: post.spoilerText === "" ? undefined : post.spoilerText,
   pictures: post.mediaAttachments.map(pictureOf),
   isSensitive: post.mediaAttachments.length === 0 ? undefined : post.sensitive,
-  visibility: post.visibility,
-  recipients: post.visibility === "direct" ? post.mentions.map(({ id }) => id) : undefined,
+  visibility: visibilityOf(post),
+  recipients: isMessage(post) ? post.mentions.map(({ id }) => id) : undefined,
   language: post.language ?? undefined,
   format: formatOfStored(post, text),
   group: groupOf(post)?.id,
@@ -200,6 +200,8 @@ export const fieldsOf = (
   spoilerText: warning,
   sensitive: warning !== "" || (pictures.length > 0 && isSensitive === true),
   ...(visibility === undefined ? {} : { visibility }),
+  // The composer has promised the author's followers, whatever the setting for other apps says.
+  ...(visibility === "private" ? { asComment: false } : {}),
   ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
   ...(group === undefined ? {} : { groupId: group }),
   ...(language === undefined ? {} : { language }),

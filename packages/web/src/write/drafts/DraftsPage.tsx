@@ -2,6 +2,7 @@
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { useApi } from "../../api/ApiContext.ts"
+import { visibilityOf } from "../../audience/Visibility.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { notifiedOf } from "../../notifications/Texts.ts"
 import { ask } from "../../parts/Ask.tsx"
@@ -140,7 +141,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
   return (
     <Row
       title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}
-      audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: params.visibility }} />}
+      audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: visibilityOf(params) }} />}
       problem={failure && `${reasons[failure.code]} ${reasons.kept}`}
       text={params.spoiler_text || params.text}
       pictures={media.map((one) => ({ id: one.id, url: one.preview_url }))}

@@ -82,7 +82,9 @@ export const groups: AreaTexts["groups"] = {
     public: "Alle können das sehen.",
     unlisted: "Alle können das sehen, aber es erscheint nicht in öffentlichen Timelines.",
     private: "Nur deine Follower und erwähnte Personen können das sehen.",
-    direct: "Nur erwähnte Personen können das sehen."
+    direct: "Nur erwähnte Personen können das sehen.",
+    comment: "Das sieht nur, wer den ursprünglichen Beitrag sehen kann.",
+    only_me: "Nur du kannst das sehen."
   },
   gone: "Diese Gruppe ist nicht verfügbar.",
   goneName: "Nicht verfügbare Gruppe",

@@ -81,7 +81,9 @@ export const groups = {
     public: "Anyone can see this.",
     unlisted: "Anyone can see this, but it stays out of public timelines.",
     private: "Only your followers and the people you mention can see this.",
-    direct: "Only the people you mention can see this."
+    direct: "Only the people you mention can see this.",
+    comment: "Only people who can see the original post can see this.",
+    only_me: "Only you can see this."
   },
   gone: "This group isn’t available.",
   goneName: "Unavailable group",

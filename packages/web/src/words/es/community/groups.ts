@@ -83,7 +83,9 @@ export const groups: AreaTexts["groups"] = {
     public: "Cualquiera puede verlo.",
     unlisted: "Cualquiera puede verlo, pero no aparece en las cronologías públicas.",
     private: "Solo tus seguidores y las personas que menciones pueden verlo.",
-    direct: "Solo las personas que menciones pueden verlo."
+    direct: "Solo las personas que menciones pueden verlo.",
+    comment: "Solo quienes pueden ver la publicación original pueden ver esto.",
+    only_me: "Solo tú puedes ver esto."
   },
   gone: "Este grupo no está disponible.",
   goneName: "Grupo no disponible",

@@ -82,7 +82,9 @@ export const groups: AreaTexts["groups"] = {
     public: "所有人可见。",
     unlisted: "所有人可见，但不会出现在公共时间线。",
     private: "仅你的粉丝和你提及的人可见。",
-    direct: "仅你提及的人可见。"
+    direct: "仅你提及的人可见。",
+    comment: "只有能看到原帖的人可以看到。",
+    only_me: "只有你自己可以看到。"
   },
   gone: "该群组不可用。",
   goneName: "不可用的群组",

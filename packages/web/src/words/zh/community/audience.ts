@@ -1,0 +1,6 @@
+/** Texts about comments, and about giving published posts fewer readers. */
+export const audience = {
+  commentOn: (name: string) => `能看到 ${name} 的帖子的人都可以看到：对方的粉丝，以及该帖子提及的人。`,
+  asComments: "把我在其他应用中仅粉丝可见的回复作为评论发送",
+  asCommentsHint: "回复仅粉丝可见的帖子时，无论应用如何显示，看到回复的都是该帖子的读者，而不是你的粉丝。"
+}
