@@ -95,17 +95,24 @@ export const changePost = (queries: QueryClient, id: string, change: Change, isI
 export const changeIn = (queries: QueryClient, queryKey: ReadonlyArray<unknown>, id: string, change: Change): void =>
   changeAll(queries, { queryKey }, (post) => post.id === id, change, true)
 
-/**
- * Removes a post from home and lists if a filter hides it there now, as when its card has arrived. Quotes of it stay,
- * and show the filter's name.
- */
-export const removeIfHidden = (queries: QueryClient, { filtered, id }: Post): void => {
-  if (!filtered?.some(({ filter }) => filter.filterAction === "hide" && filter.context.includes("home"))) return
+/** Removes a post and its reposts from the timelines of these kinds. Quotes of it stay. */
+const removeFrom = (queries: QueryClient, kinds: ReadonlyArray<TimelineName["kind"]>, id: string): void => {
   const isIt = (post: Post): boolean => (post.reblog ?? post).id === id
   const matches: Matches = (post) => isIt(post) || quotedIn(post.reblog ?? post)?.id === id
-  for (const kind of ["home", "list"]) {
+  for (const kind of kinds) {
     changeAll(queries, { queryKey: ["posts", { kind }] }, matches, (post) => isIt(post) ? undefined : post, true)
   }
+}
+
+/** Removes a post from home and lists if a filter hides it there now, as when its card has arrived. */
+export const removeIfHidden = (queries: QueryClient, { filtered, id }: Post): void => {
+  const isHidden = filtered?.some(({ filter }) => filter.filterAction === "hide" && filter.context.includes("home"))
+  if (isHidden) removeFrom(queries, ["home", "list"], id)
+}
+
+/** Removes a post from the timelines that have only public posts, if its author has given it fewer readers. */
+export const removeIfNarrowed = (queries: QueryClient, { id, visibility }: Post): void => {
+  if (visibility !== "public") removeFrom(queries, ["public", "tag", "link", "popular", "community"], id)
 }
 
 /**

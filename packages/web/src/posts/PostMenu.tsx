@@ -3,6 +3,7 @@ import shareIcon from "@phosphor-icons/core/assets/regular/export.svg?raw"
 import type { ReactNode } from "react"
 import { useAuthorItems } from "../accounts/AccountActions.tsx"
 import type { Post } from "../api/Api.ts"
+import { useNarrowItems } from "../audience/NarrowItems.tsx"
 import { useMe } from "../auth/Accounts.ts"
 import { useGroupItems } from "../groups/manage/PostItems.ts"
 import { useOwnRole } from "../moderation/sanctions/useOwnRole.ts"
@@ -46,6 +47,7 @@ export default function PostMenu({ entry, post, ...frame }: PostMenuProps): Reac
   // Those about the author come late, and stand below, so that nothing moves under the finger.
   const items = [
     ...useShareItems(post),
+    ...useNarrowItems(post),
     ...useQuoteItems(post),
     ...useReplyItems(post),
     ...usePostItems(post, entry),

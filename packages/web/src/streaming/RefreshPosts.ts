@@ -1,7 +1,7 @@
 /** Reads loaded posts again, and changes or removes them in every list. */
 import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
-import { changeIn, changePost, findPost, postsOf, removePost } from "../api/Cache.ts"
+import { changeIn, changePost, findPost, postsOf, removeIfNarrowed, removePost } from "../api/Cache.ts"
 import { lacksViewerState, partialHeader } from "../api/Pages.ts"
 import { writeCount } from "../api/Requests.ts"
 import { staleOf } from "../api/Staleness.ts"
@@ -24,6 +24,7 @@ const show = (queries: QueryClient, post: Post): void => {
   const filtered = matches ?? []
   showRules(queries, post)
   changePost(queries, post.id, (copy) => withFresh(copy, fresh))
+  removeIfNarrowed(queries, post)
   // Home shows these posts beside its own, so no page of home corrects them.
   changeIn(queries, parentsKey, post.id, (copy) => ({ ...copy, filtered }))
   // Quotes of a hidden post stay, and say why it is hidden.

@@ -5,7 +5,7 @@
 import { type QueryClient, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
-import { addReply, changePost, removeIfHidden, removePost, withLoadedPosts } from "../api/Cache.ts"
+import { addReply, changePost, removeIfHidden, removeIfNarrowed, removePost, withLoadedPosts } from "../api/Cache.ts"
 import { type LiveEvent, report } from "../api/Causes.ts"
 import { busySeconds } from "../api/Errors.ts"
 import { showNotified } from "../api/Freshness.ts"
@@ -39,6 +39,7 @@ const receive = (queries: QueryClient, event: LiveEvent): void => {
       bookmarked: before.bookmarked
     }))
     removeIfHidden(queries, post)
+    removeIfNarrowed(queries, post)
   } else if (event.event === "status.reactions") {
     const { favouritesCount, reactions, statusId } = event.payload
     changePost(queries, statusId, (post) => withCounts({ ...post, favouritesCount }, reactions))
