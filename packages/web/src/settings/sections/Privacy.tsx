@@ -1,6 +1,7 @@
 /** Who finds the person, and who reads what they write by default. */
 import type { ReactNode } from "react"
 import { CommentSwitch } from "../../audience/CommentSetting.tsx"
+import { PastPosts } from "../../audience/PastPosts.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -70,6 +71,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
           onChange={(sensitive) => set({ source: { sensitive } })}
         />
       </section>
+      <PastPosts own={own} />
     </>
   )
 }

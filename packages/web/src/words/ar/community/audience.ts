@@ -1,5 +1,5 @@
 /** Texts about comments, and about giving published posts fewer readers. */
-import { isolated } from "../../Grammar.ts"
+import { counted, isolated } from "../../Grammar.ts"
 
 export const audience = {
   commentOn: (name: string) => `يرى هذا كل من يرى منشور ${isolated(name)}: المتابعون والمذكورون في ذلك المنشور.`,
@@ -8,5 +8,13 @@ export const audience = {
   narrow: "تقييد من يرى المنشور",
   narrowHint: "يحتفظ المنشور بإعجاباته وردوده وتاريخه. تبقى للردود خصوصيتها، وقد يكون أحدهم حفظ نسخة منه.",
   noUndo: "لا يمكن التراجع عن هذا.",
-  limit: "تقييد"
+  limit: "تقييد",
+  past: "المنشورات السابقة",
+  pastHint: "قيِّد من يرى كل منشوراتك السابقة دفعة واحدة.",
+  limitPast: "تقييد المنشورات السابقة",
+  limitPastHint: "تبقى المنشورات الأضيق نطاقًا كما هي، وكذلك ما أعدت نشره ومنشوراتك في المجموعات ومنشوراتك المجدولة.",
+  lock: "الموافقة على المتابعين الجدد. وإلا فيمكن لأي شخص متابعتك وقراءة هذه المنشورات.",
+  asDefault: (name: string) => `جعل «${name}» الخيار الافتراضي للمنشورات الجديدة`,
+  limiting: counted("ar", { other: "جارٍ تقييد منشوراتك: # حتى الآن. يمكنك مغادرة هذه الصفحة." }),
+  limited: counted("ar", { other: "اكتمل. عدد المنشورات المقيَّدة: #." })
 }

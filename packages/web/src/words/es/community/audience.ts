@@ -1,4 +1,6 @@
 /** Texts about comments, and about giving published posts fewer readers. */
+import { counted } from "../../Grammar.ts"
+
 export const audience = {
   commentOn: (name: string) =>
     `Pueden ver esto quienes ven la publicación de ${name}: sus seguidores y las personas que menciona.`,
@@ -9,5 +11,14 @@ export const audience = {
   narrowHint:
     "La publicación conserva sus Me gusta, sus respuestas y su fecha. Las respuestas conservan su propia visibilidad, y alguien puede haber guardado una copia.",
   noUndo: "Esto no se puede deshacer.",
-  limit: "Limitar"
+  limit: "Limitar",
+  past: "Publicaciones anteriores",
+  pastHint: "Limita de una vez quién puede ver todas tus publicaciones anteriores.",
+  limitPast: "Limitar publicaciones anteriores",
+  limitPastHint:
+    "Las publicaciones que ya tienen menos lectores no cambian. Tampoco lo que has republicado, lo que has publicado en grupos ni lo programado.",
+  lock: "Aprobar a los nuevos seguidores. Si no, cualquiera puede seguirte y leer estas publicaciones.",
+  asDefault: (name: string) => `Usar «${name}» por defecto en las publicaciones nuevas`,
+  limiting: counted("es", { other: "Limitando tus publicaciones: # hasta ahora. Puedes salir de esta página." }),
+  limited: counted("es", { one: "Listo: se limitó # publicación.", other: "Listo: se limitaron # publicaciones." })
 }
