@@ -94,3 +94,7 @@ export const isInAudience = (
 /** The post with this id is by the account, or mentions it now. */
 export const namesOrIsBy = (post: string, account: string): string => `EXISTS (SELECT FROM post_by_id(${post}) p
   WHERE p.author = ${account} OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${account}::text)))`
+
+/** The sorted ids of the people in the message `a`, including its author. The statement must have `named_people`. */
+export const peopleOfMessage =
+  "ARRAY(SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1)"

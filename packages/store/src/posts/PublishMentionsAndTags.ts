@@ -5,7 +5,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import * as NameSql from "../accounts/NameSql.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
-import { isMessage } from "./AudienceSql.ts"
+import { isMessage, peopleOfMessage } from "./AudienceSql.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { textOf } from "./PublishRows.ts"
 
@@ -72,10 +72,6 @@ const mentionOfRecipient = uniqueLookup("notifications", {
   object: "t.post_id",
   from_account: "t.author"
 })
-
-/** SQL for the sorted ids of the people in the message `a`, including its author. It needs `named_people`. */
-export const peopleOfMessage =
-  "ARRAY(SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1)"
 
 /** If the recipient follows the author, the policy applies only to the notification. */
 export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)

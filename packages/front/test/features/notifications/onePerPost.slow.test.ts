@@ -58,7 +58,7 @@ it.live("reply, mention, quote and bell notify once in any combination", () =>
       for (let bits = 0; bits < 16; bits++) {
         const [rings, quotes, mentions, replies] = [8, 4, 2, 1].map((bit) => (bits & bit) !== 0)
         yield* bell(rings!)
-        const post = yield* client.post(bob, mentions ? "@ann look" : "look", {
+        yield* client.post(bob, mentions ? "@ann look" : "look", {
           ...quotes && { quoted_status_id: own.id },
           ...replies && { in_reply_to_id: own.id }
         })
