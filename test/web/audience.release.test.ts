@@ -1,7 +1,18 @@
 /** A story in a real browser about who reads what: replies, comments, narrowed posts, and chats that lose a member. */
 import { assert, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
-import { audienceIs, choose, confirm, follow, isAccessible, openAudience, press, sees, send, textBox } from "./PageSteps.ts"
+import {
+  audienceIs,
+  choose,
+  confirm,
+  follow,
+  isAccessible,
+  openAudience,
+  press,
+  sees,
+  send,
+  textBox
+} from "./PageSteps.ts"
 import { phone } from "./Phone.ts"
 import { arriveInHome, callAs, postWith, runSql, soon, useSite, visitAs } from "./Site.ts"
 
@@ -18,7 +29,8 @@ const publish = async (page: Page, text: string) => {
   return await (await Promise.all([page.waitForResponse("**/api/v1/statuses"), send(page).click()]))[0].json()
 }
 
-const openMenu = (page: Page, text: string) => postWith(page, text).getByRole("button", { name: "More", exact: true }).last().click()
+const openMenu = (page: Page, text: string) =>
+  postWith(page, text).getByRole("button", { name: "More", exact: true }).last().click()
 
 const shown = (page: Page, text: string, count: number) =>
   soon(async () => assert.strictEqual(await postWith(page, text).count(), count, text))
@@ -54,9 +66,12 @@ it("an answer to a followers-only post is a comment, and says so", async () => {
   assert.include(comment, { audience: "comment", comment_on: root })
   await shown(ada.page, "I will carry boxes", 1)
   assert.include(await read("sam", root), { replies_count: 1 })
-  assert.include(await read("marta", await write("marta", "From my phone", { in_reply_to_id: root, visibility: "private" })), {
-    audience: "comment"
-  })
+  assert.include(
+    await read("marta", await write("marta", "From my phone", { in_reply_to_id: root, visibility: "private" })),
+    {
+      audience: "comment"
+    }
+  )
 
   // The offer comes once, and "Followers" means one's own followers despite the setting.
   await page.goto(`/write?reply=${comment.id}`)

@@ -49,7 +49,9 @@ const parametersOfNew = (draft: Draft, replyTo: string | undefined) => {
   const at = draft.scheduledAt === undefined ? {} : { scheduledAt: new Date(draft.scheduledAt).toISOString() }
   const { replyPolicy, visibility } = draft
   const policy = replyPolicy === undefined || visibility === "direct" || visibility === "only_me" ? {} : { replyPolicy }
-  return { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : { inReplyToId: replyTo }) }
+  // The composer has promised the author's followers, whatever the setting for other apps says.
+  const reply = { inReplyToId: replyTo, ...visibility === "private" && { asComment: false } }
+  return { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : reply) }
 }
 
 export type Scheduled = Pick<Entity<"ScheduledStatus">, "id" | "scheduledAt">
@@ -87,7 +89,6 @@ export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
     ...parametersOf(draft),
     // An edit does not change who reads a post.
     visibility: undefined,
-    asComment: undefined,
     mediaIds: draft.pictures.map((picture) => picture.id),
     mediaAttributes: draft.pictures.map((picture) => ({
       id: picture.id,

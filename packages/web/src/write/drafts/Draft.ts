@@ -200,8 +200,6 @@ export const fieldsOf = (
   spoilerText: warning,
   sensitive: warning !== "" || (pictures.length > 0 && isSensitive === true),
   ...(visibility === undefined ? {} : { visibility }),
-  // The composer has promised the author's followers, whatever the setting for other apps says.
-  ...(visibility === "private" ? { asComment: false } : {}),
   ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
   ...(group === undefined ? {} : { groupId: group }),
   ...(language === undefined ? {} : { language }),
