@@ -49,7 +49,7 @@ it("replies to one post are one notification, and each is under Mentions", async
   await shown(page, "A raven", 1)
   await page.goto("/notifications?show=mentions")
   for (const text of ["A crow", "A raven", "No, a rook"]) await shown(page, text, 1)
-  assert.isEmpty(problems)
+  assert.deepStrictEqual(problems, [])
   await close()
 })
 
@@ -96,7 +96,7 @@ it("an answer to a followers-only post is a comment, and says so", async () => {
   await choose(page, "Delete and redraft")
   await confirm(page, "Delete and redraft")
   await soon(async () => assert.strictEqual(await page.locator(".composer .audience:visible").textContent(), readers))
-  assert.isEmpty([...problems, ...ada.problems])
+  assert.deepStrictEqual([...problems, ...ada.problems], [])
   await Promise.all([close(), ada.close()])
 })
 
@@ -131,7 +131,7 @@ it("a narrowed post stays with followers, and leaves their open tabs once it is 
   assert.include(await publish(page, "A note for @sam that he never sees"), { audience: "only_me" })
   await page.goto("/@ada")
   await shown(page, "A note for", 1)
-  assert.isEmpty([...problems, ...sam.problems])
+  assert.deepStrictEqual([...problems, ...sam.problems], [])
   await Promise.all([close(), sam.close()])
 })
 
@@ -147,7 +147,7 @@ it("past posts are limited at once, with a locked account and a new default", as
   assert.include(await read("omar", id), { visibility: "private" })
   const { locked, source } = await callAs(site(), "omar", "GET", "accounts/verify_credentials")
   assert.deepStrictEqual([locked, source["privacy"]], [true, "private"])
-  assert.isEmpty(problems)
+  assert.deepStrictEqual(problems, [])
   await close()
 })
 
@@ -180,6 +180,6 @@ it("a chat can be left, and stays apart when a member is suspended", async () =>
   await isAccessible(page)
   await follow(page, "Continue with the others")
   await bubbles(page, ["Just us"])
-  assert.isEmpty(problems)
+  assert.deepStrictEqual(problems, [])
   await close()
 })
