@@ -1,11 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { kinds } from "@rookery/domain/notifications/Notification"
 import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import { sweep } from "@rookery/store/db/Sweep"
+import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import type { ReplicatedBlock, ReplicatedPost, ReplicatedTombstone } from "../../src/messages/ReplicatedChange.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
-const { account, apply, replicateAll, makeDatacenters } = GossipFixture
+const { account, apply, post, replicateAll, makeDatacenters } = GossipFixture
 
 interface Person {
   readonly id: AccountId
@@ -89,6 +93,38 @@ describe("replication of direct posts", () => {
       assert.deepStrictEqual(yield* talksOf(here, bob), { last: [first], posts: [first] })
       yield* apply(here, 0, [block(cat, bob, 2)])
       assert.deepStrictEqual(yield* talksOf(here, bob), { last: [second], posts: [second, first] })
+    })))
+
+  it.live("never delivers or notifies of the messages that somebody has missed by leaving the chat", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { ann, bob, cat, here } = yield* people
+      const [first, missed, whileBlocked] = [newId(), newId(), newId()]
+      const toAll = (id: PostId) => direct(id, ann, [bob, cat], id === first ? null : first)
+      const query = { before: undefined, after: undefined, limit: 10 }
+      yield* apply(here, 0, [toAll(first)])
+      yield* here.run(
+        ConversationStore.use((conversations) =>
+          Effect.flatMap(conversations.list(bob.id, query), ([chat]) => conversations.leave(bob.id, chat!.id))
+        )
+      )
+      yield* apply(here, 0, [toAll(missed)])
+      yield* apply(here, 0, [block(ann, bob, 1)])
+      yield* apply(here, 0, [toAll(whileBlocked)])
+      const back = yield* post(here, bob, { text: "@ann @cat", mentions: ["ann", "cat"], visibility: "direct" })
+      yield* here.run(
+        SqlClient.SqlClient.use((sql) =>
+          sql`UPDATE notifications SET created_at = now() - interval '91 days' WHERE object <> ${first}`
+        )
+      )
+      yield* here.run(sweep({ notificationDays: 90 }))
+
+      yield* apply(here, 0, [block(ann, bob, 2)])
+      // An edit loses the name of a suspended member.
+      yield* apply(here, 0, [{ ...toAll(missed), mentions: [bob.id], version: 2 }])
+      assert.sameMembers((yield* talksOf(here, bob)).posts, [back.id, first])
+      const filter = { kinds, from: undefined, includeFiltered: true }
+      const notified = yield* here.run(NotificationStore.use((store) => store.page(bob.id, filter, query)))
+      assert.deepStrictEqual(notified.map(({ object }) => object), [first])
     })))
 
   it.live("makes the newest remaining post the last one when newer posts are deleted together", () =>

@@ -23,7 +23,7 @@ import { sweepMails } from "../mail/MailStore.ts"
 import * as BatchRows from "../moderation/batches/BatchRows.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { awaitsDecision } from "../notifications/Holds.ts"
+import { awaitsDecision, recordsMissedMessage } from "../notifications/Holds.ts"
 import { hasLocalReposts, removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import * as AppDevices from "../push/AppDevices.ts"
@@ -161,7 +161,7 @@ const sweepMutes = (sql: SqlClient.SqlClient) =>
 
 /**
  * Deletes old notifications, and the requests of senders who have done nothing since. A notification that holds a
- * message is dismissed instead, and gets a new date so that later sweeps need not read it.
+ * message or records a missed one is dismissed instead, and gets a new date so that later sweeps need not read it.
  */
 const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
   operation(
@@ -169,7 +169,8 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
     Effect.map(
       sql`
         WITH old AS MATERIALIZED (
-          SELECT account, id, ${sql.literal(awaitsDecision)} AS must_stay FROM notifications n
+          SELECT account, id, ${sql.literal(`${awaitsDecision} OR ${recordsMissedMessage}`)} AS must_stay
+          FROM notifications n
           WHERE created_at < now() - ${days}::int * interval '1 day'
           ORDER BY created_at LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
         ), renewed AS (

@@ -36,6 +36,10 @@ export const awaitsDecision = `(${holdsMessage}
   AND NOT ${hasRow("blocks", "account = n.account AND target = n.from_account")}
   AND NOT ${hasRow("restrictions", "account = n.from_account AND suspended_at IS NOT NULL")})`
 
+/** `n` records a message that its recipient has missed by leaving the chat. It must last as long as the message. */
+export const recordsMissedMessage = `(n.discarded AND n.dismissed AND NOT n.filtered
+  AND ${hasRow("post_by_id(n.object) p", "p.deleted_at IS NULL")})`
+
 /** Posts that the recipient has subscribed to are never held. */
 export const isHoldable = `(n.kind IN (${filterable.join()}) AND NOT n.filtered AND NOT n.withdrawn
   AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND n.from_account <> n.account

@@ -43,8 +43,8 @@ const limitedVerdict = `CASE
 const policyVerdict = `greatest(${usualVerdict}, ${limitedVerdict})`
 
 /**
- * Members of a private group are no strangers to its newcomers. Somebody who has left a chat gets no notification at all,
- * since a filtered one would mean that the message is held.
+ * Members of a private group are no strangers to its newcomers. For somebody who has left a chat, `insertConversations`
+ * records the missed message instead.
  */
 const verdictAbout = (posts: string): string => `CASE
   WHEN c.kind = ${notificationKind.mention} THEN (

@@ -4,7 +4,7 @@ import { numberOf, verdictOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import * as NameSql from "../accounts/NameSql.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
-import { int8s, storable, texts } from "../db/Statement.ts"
+import { inline, int8s, storable, texts } from "../db/Statement.ts"
 import { isMessage, peopleOfMessage } from "./AudienceSql.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { textOf } from "./PublishRows.ts"
@@ -75,15 +75,15 @@ const mentionOfRecipient = uniqueLookup("notifications", {
 
 /** If the recipient follows the author, the policy applies only to the notification. */
 export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
-  WHEN has_left_chat(who.account, t.people) THEN false
-  WHEN ${hasRow(`${followOfAuthor} f`, "f.active")}
-    THEN hears(who.account, t.author) AND NOT ${hasRow(`${mentionOfRecipient} k`, "k.discarded")}
+  WHEN has_left_chat(who.account, t.people) OR ${hasRow(`${mentionOfRecipient} k`, "k.discarded")} THEN false
+  WHEN ${hasRow(`${followOfAuthor} f`, "f.active")} THEN hears(who.account, t.author)
   ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = ${verdictOf("accept")} END`
 
 /**
  * CTEs that add direct posts to the conversations of the participants `who.account` for whom `receives` holds. The
  * thread and its participants identify a conversation. Each participant is checked separately: one may have the post
  * already, while another may become able to see it later. An author who had left the chat joins it again.
+ * Anybody else who has left it gets a dismissed and discarded mention, which keeps the message from them for good.
  *
  * Put these CTEs before those of `createNotifications`. Postgres runs writing CTEs whose results nothing reads from the
  * last to the first, so the notifications run first. Only they use a newcomer's allowance in the order of the posts.
@@ -104,6 +104,11 @@ export const insertConversations = (
           WHERE c.post_id = t.post_id AND (SELECT account FROM conversations WHERE id = c.conversation) = who.account OFFSET 0)
     ), rejoined AS (
       DELETE FROM left_chats l USING recipients r WHERE r.account = r.author AND l.account = r.account AND l.people = r.people
+    ), missed AS (
+      INSERT INTO notifications (account, kind, object, from_account, dismissed, discarded)
+      SELECT who.account, ${inline(numberOf("mention"))}, t.post_id, t.author, true, true
+      FROM messages t CROSS JOIN LATERAL unnest(t.people) AS who (account)
+      WHERE who.account <> t.author AND has_left_chat(who.account, t.people) ORDER BY 1, 3 ON CONFLICT DO NOTHING
     ), conversations_saved AS (
       INSERT INTO conversations AS v (account, thread, people, last_post, unread)
       SELECT account, thread, people, max(post_id), (array_agg(author <> account ORDER BY post_id DESC))[1]

@@ -60,6 +60,9 @@ it.live(
     assert.deepStrictEqual(yield* history(ann, three), idsOf([welcome, back, farewell, first]))
     assert.include(yield* service.titles, "ann: cat mentioned you")
     assert.isFalse((yield* list(ann)).some(({ left }) => left))
+
+    yield* as(bob, "PUT", `v1/statuses/${missed.id}`, { status: "@ann @cat edited after her return" })
+    assert.notInclude((yield* as(ann, "GET", "v1/notifications")).map(({ status }) => status.id), missed.id)
   })
 )
 
