@@ -33,19 +33,23 @@ const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Sta
   sql`${storedAsAccepted(sql, sql`${int8s(posts)}`)}, ${insertConversations(sql)}`
 
 /**
+ * The lowest id of a reply that notifies its parent's author without the name. An older one may have been imported, or
+ * written when such replies notified nobody, or its notification may have expired.
+ */
+const firstRecentReply = Effect.map(Clock.currentTimeMillis, (now) => Snowflake.floorAt(now - 7 * 86_400_000))
+
+/**
  * Notifies the people that the posts concern. With `fresh`, also notifies those who subscribed to the author or the group.
  */
-const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: boolean) => {
-  const notified = fresh
-    ? sql`${notifyNamedPeople(sql)} UNION ALL ${namedMembers(sql)}`
-    : notifyNamedPeople(sql)
-  return posts.length === 0
-    ? Effect.void
-    : sql`WITH ${acceptedOf(sql, posts)}, ${
+const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: boolean) =>
+  posts.length === 0 ? Effect.void : Effect.flatMap(firstRecentReply, (repliesFrom) => {
+    const named = notifyNamedPeople(sql, repliesFrom)
+    const notified = fresh ? sql`${named} UNION ALL ${namedMembers(sql)}` : named
+    return sql`WITH ${acceptedOf(sql, posts)}, ${
       insertNotifications(sql, unlessSilenced(sql, "accepted", notified), "accepted")
     }
       ${sql.literal(fresh ? notifySubscribers : "SELECT")}`
-}
+  })
 
 const favourites = (sql: SqlClient.SqlClient) =>
   sql`SELECT p.author, ${notificationKind.favourite}::int, i.account, p.id, false FROM i JOIN posts p ON p.id = i.post_id AND p.deleted_at IS NULL`
@@ -90,12 +94,9 @@ export const ofLikes = (
  */
 const againMax = 1_000
 
-/** An older reply that names nobody was imported, or was written when such replies notified nobody. */
-const repliesAgainMillis = 7 * 86_400_000
-
 const notifyAgain = (sql: SqlClient.SqlClient, account: AccountId): Sql<void> =>
   Effect.gen(function*() {
-    const repliesFrom = Snowflake.floorAt((yield* Clock.currentTimeMillis) - repliesAgainMillis)
+    const repliesFrom = yield* firstRecentReply
     const posts = yield* sql<{ id: PostId }>`
       SELECT id FROM posts WHERE author = ${account} AND deleted_at IS NULL
         AND (repost_of IS NOT NULL OR mentions IS NOT NULL OR reply_to IS NOT NULL AND id >= ${repliesFrom})

@@ -199,6 +199,22 @@ describe("replication of posts", () => {
       assert.deepInclude(yield* postOf(south!, own.id), { replies: 1, reposts: 1 })
     })))
 
+  it.live("does not notify the author of a parent when an old reply is edited", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const [north, south] = yield* makeDatacenters(2)
+      const [ann, bob] = [yield* account(north!, "ann"), yield* account(south!, "bob")]
+      yield* account(south!, "cat")
+      const own = yield* post(south!, bob)
+      yield* replicateAll([south!, north!])
+      const recent = yield* post(north!, ann, { replyTo: own.id, text: "@cat", mentions: ["cat"] })
+      const reply = (yield* takeOutgoing(north!)).map(({ change }) => change).find(({ _tag }) => _tag === "Post")
+      const old = { ...reply, id: GossipFixture.idOf(0, Date.now() - 8 * 86_400_000) }
+      yield* apply(south!, 0, [reply, { ...old, imported: true }])
+      yield* apply(south!, 0, [{ ...old, version: 2 }])
+      assert.strictEqual((yield* postOf(south!, old.id))?.version, 2)
+      assert.deepStrictEqual(yield* notificationsOf(south!, bob), [`mention ${recent.id}`])
+    })))
+
   it.live("sends direct posts only to the datacenters of mentioned people", () =>
     Effect.scoped(Effect.gen(function*() {
       const all = yield* makeDatacenters(3)

@@ -144,15 +144,20 @@ export const updateAuthors = (sql: SqlClient.SqlClient): Statement.Fragment => s
       WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
     ),`
 
-/** Selects the people whom the posts in `accepted` concern: authors of reposted and answered posts, and mentioned people. */
+/**
+ * Selects the people whom the posts in `accepted` concern: authors of reposted and answered posts, and mentioned people.
+ * A reply with an id below `repliesFrom` concerns only those whom it mentions.
+ */
 export const notifyNamedPeople = (
-  sql: SqlClient.SqlClient
+  sql: SqlClient.SqlClient,
+  repliesFrom?: bigint
 ): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
       FROM accepted a JOIN post_by_id(a.wrapped) p ON a.wrapped IS NOT NULL
       UNION ALL
       SELECT parent.author, ${notificationKind.mention}::int, a.author, a.id, false
       FROM accepted a, LATERAL (SELECT ${sql.literal(conditions.parentAuthor)} OFFSET 0) parent (author)
       WHERE parent.author <> a.author AND ${sql.literal(conditions.parentAuthorMayRead)}
+        ${repliesFrom === undefined ? sql`` : sql`AND a.id >= ${repliesFrom}`}
       UNION ALL
       SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
       FROM named_people n JOIN accepted a ON a.id = n.post_id`
