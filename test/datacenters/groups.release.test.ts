@@ -98,7 +98,11 @@ const story = Effect.gen(function*() {
   const quote = yield* ann.post("Read this", { quoted_status_id: welcome.id })
   const history = idsOf([quote, reply, question, welcome])
   yield* becomes("the teacher's home", teacher.homeIds, history)
-  yield* becomes("the teacher's notifications", teacher.notified, [`quote ${quote.id}`, `mention ${question.id}`])
+  yield* becomes("the teacher's notifications", teacher.notified, [
+    `quote ${quote.id}`,
+    `mention ${reply.id}`,
+    `mention ${question.id}`
+  ])
   assert.strictEqual((yield* ann.api(`/polls/${welcome.poll.id}/votes`, { body: { choices: [1] } })).votes_count, 1)
 
   // Members find each other's posts. Outsiders ask the same datacenters for searches, trends and "For you".

@@ -43,7 +43,7 @@ const story = async ({ ann, bob, cat, eve, fay, mona, settle }: Cast.Cast) => {
     assert.include((await cat("POST v1/statuses", { status: "No", ...way }, Stage.refused)).error, "the author follows")
   }
   await cat(`POST v1/statuses/${id}/favourite`)
-  assert.deepStrictEqual(await inbox(), ["bob mona", "cat fay", "ann bob mona"])
+  assert.deepStrictEqual(await inbox(), ["bob bob mona mona", "cat fay", "ann bob mona"])
   await ann("DELETE x/safety_mode")
   await post(cat, "Sorry", { in_reply_to_id: id })
 

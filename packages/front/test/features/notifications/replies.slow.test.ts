@@ -60,6 +60,17 @@ it.live(
 )
 
 it.live(
+  "the unread count loses a followers-only reply when its author removes the follower",
+  story(function*({ ann, as, bob, groups, own, reply }) {
+    yield* as(ann, "POST", `v1/accounts/${bob.id}/follow`)
+    yield* reply(bob, own, "for my followers", { visibility: "private" })
+    assert.lengthOf(yield* groups(), 1)
+    yield* as(bob, "POST", `v1/accounts/${ann.id}/remove_from_followers`)
+    assert.isEmpty(yield* groups())
+  })
+)
+
+it.live(
   "a group has each visible reply, and each person once",
   story(function*({ ann, as, bob, cat, client, groups, own, reply }) {
     const summary = Effect.map(
