@@ -1644,6 +1644,7 @@ ALTER TABLE notifications ADD CONSTRAINT notifications_pkey PRIMARY KEY (account
 CREATE INDEX notifications_age ON notifications USING btree (created_at);
 CREATE INDEX notifications_arrived ON notifications USING btree (account, arrived);
 CREATE INDEX notifications_filtered ON notifications USING btree (account, from_account) WHERE filtered;
+CREATE INDEX notifications_grouped_replies ON notifications USING btree (account, filtered, (id + 0)) WHERE kind = 4 AND group_key IS NOT NULL AND NOT dismissed;
 CREATE INDEX notifications_of_group ON notifications USING btree (account, group_key, dismissed, filtered, (id + 0)) WHERE group_key IS NOT NULL AND (withdrawn OR NOT dismissed);
 CREATE INDEX notifications_of_sender ON notifications USING btree ((from_account + 0), (object * (kind > 1)::integer)) WHERE filtered OR NOT dismissed;
 CREATE INDEX notifications_single ON notifications USING btree (account, kind, (merged IS NULL), filtered, (id + 0)) WHERE group_key IS NULL AND NOT dismissed;

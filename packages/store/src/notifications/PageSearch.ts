@@ -102,6 +102,9 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
         SELECT * FROM notifications WHERE account = ${account} AND from_account = ${filter.from} AND filtered OFFSET 0
       ) n WHERE n.dismissed AND ${where}` :
     sql``
+  const singleReplies = filter.kinds.includes("mention") && !grouped.includes("mention")
+    ? sql`UNION ALL SELECT id FROM ${Ranges.read(sql, owner, Ranges.groupedReplies, { ...first, limit })} n`
+    : sql``
   return sql`
     WITH RECURSIVE ${ownerOf(sql, account)}, wanted_groups AS MATERIALIZED (
       ${withAllowedPost(sql, owner, keys, { above, below }, shownTo)} AND n.kind = ANY(${kindNumbers(filter.kinds)})
@@ -124,7 +127,7 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
           kindNumbers(MergedKinds.merging)
         }), false
       ) k (kind, is_plain), LATERAL ${Ranges.read(sql, owner, ofKind, { ...first, limit })} n
-      ${clearedMessages}
+      ${singleReplies} ${clearedMessages}
     ), group_heads AS MATERIALIZED (
       SELECT n.id, ${keyOf(sql, grouped)} AS key, asked.kind, asked.object, n.from_account, n.created_at
       FROM (SELECT id FROM entries WHERE ${pageBy(sql, "id", query)}) page
@@ -133,14 +136,14 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
 }
 
 /** The groups for a merge. Undefined if there are more than `groupsMax`, or while an upgrade builds the indexes. */
-const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter }: Search, groupsMax: number) => {
+const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter, grouped }: Search, groupsMax: number) => {
   const wantsOthers = filter.kinds.some((kind) => groupable.includes(kind))
-  const limit = wantsOthers || filter.kinds.includes("mention") ? groupsMax + 1 : 0
+  const wantsReplies = filter.kinds.includes("mention") && grouped.includes("mention")
   // The keys of replies sort last.
-  const above = wantsOthers ? "" : replyGroupPrefix
+  const bounds = { ...!wantsOthers && { above: replyGroupPrefix }, ...!wantsReplies && { below: replyGroupPrefix } }
   return Effect.map(
     sql<{ keys: ReadonlyArray<string> }>`
-      SELECT ARRAY(${Ranges.groupKeys(sql, account, above, limit)}) AS keys WHERE (
+      SELECT ARRAY(${Ranges.groupKeys(sql, account, bounds, groupsMax + 1)}) AS keys WHERE (
         SELECT bool_and(EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid OFFSET 0))
         FROM unnest(${texts(Ranges.indexes.map(({ name }) => name))}) name)`,
     ([row]) => row !== undefined && row.keys.length <= groupsMax ? row.keys : undefined

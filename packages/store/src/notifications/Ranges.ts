@@ -3,11 +3,15 @@
  * of an index. These are ordered by `id + 0`: for the order of `id`, a generic plan may filter through the primary key.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import type * as IndexBuild from "../db/online/IndexBuild.ts"
 
 /** A withdrawn notification comes back if its cause is repeated. Any other dismissed one only prevents a new one. */
 export const mayShow = "(withdrawn OR (NOT dismissed))"
+
+/** The range of the replies in all of a person's groups. */
+export const groupedReplies = `(kind = ${numberOf("mention")}) AND (group_key IS NOT NULL)`
 
 export const indexes: ReadonlyArray<IndexBuild.Definition> = [{
   name: "notifications_of_group",
@@ -20,6 +24,10 @@ export const indexes: ReadonlyArray<IndexBuild.Definition> = [{
   table: "notifications",
   shape:
     "USING btree (account, kind, ((merged IS NULL)), filtered, ((id + 0))) WHERE ((group_key IS NULL) AND (NOT dismissed))"
+}, {
+  name: "notifications_grouped_replies",
+  table: "notifications",
+  shape: `USING btree (account, filtered, ((id + 0))) WHERE (${groupedReplies} AND (NOT dismissed))`
 }]
 
 export interface Owner {
@@ -37,7 +45,7 @@ interface Part {
   readonly limit: number
 }
 
-/** A subquery for the first rows of `range`: a condition on `group_key`, and without a group on `kind` and `merged`. */
+/** A subquery for the first rows of `range`: one group, one `kind` and `merged` without a group, or `groupedReplies`. */
 export const read = (
   sql: SqlClient.SqlClient,
   { account, includeFiltered }: Owner,
@@ -69,11 +77,11 @@ export const count = (
     SELECT FROM notifications WHERE account = ${account} AND ${range} AND NOT dismissed AND filtered <= ${includeFiltered}
     ORDER BY filtered LIMIT ${limit}::int) n`
 
-/** Selects the keys of the person's groups that sort after `above`, at most `limit`, with one lookup for each. */
+/** Selects the keys of the person's groups between the exclusive bounds, at most `limit`, with one lookup for each. */
 export const groupKeys = (
   sql: SqlClient.SqlClient,
   account: AccountId,
-  above: string,
+  { above = "", below }: { readonly above?: string; readonly below?: string },
   limit: number
 ): Statement.Fragment => sql`
   WITH RECURSIVE found (key) AS (
@@ -83,4 +91,5 @@ export const groupKeys = (
         sql.literal(mayShow)
       }
       ORDER BY group_key LIMIT 1) next
+    ${below === undefined ? sql`` : sql`WHERE next.group_key < ${below}`}
   ) SELECT key FROM found OFFSET 1 LIMIT ${limit}`

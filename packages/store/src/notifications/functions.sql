@@ -414,7 +414,8 @@ BEGIN
   RETURN result;
 END $$;
 
--- Whether a person follows a newcomer, has accepted them, or has recently mentioned them.
+-- Whether a person follows a newcomer, has accepted them, or has recently mentioned or answered them. Only
+-- posts with a higher id than the newcomer's can answer them.
 CREATE FUNCTION knows_newcomer(receiver bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = other AND active)
@@ -422,7 +423,12 @@ BEGIN
     OR EXISTS (
       SELECT FROM (
         SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
-      ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL);
+      ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL)
+    OR EXISTS (
+      SELECT FROM (
+        SELECT reply_to_author, visibility FROM posts WHERE author = receiver AND deleted_at IS NULL AND id > other
+        ORDER BY id DESC LIMIT 100
+      ) p WHERE reply_to_author = other AND NOT is_message_or_in_private_group(visibility));
 END $$;
 
 -- How many more posts of a crowd of newcomers may notify a person now. Posts from before the crowd use up the allowance too,

@@ -1,5 +1,5 @@
 import { assert, inject, layer } from "@effect/vitest"
-import { groupable, kinds } from "@rookery/domain/notifications/Notification"
+import { groupable, kinds, numberOf } from "@rookery/domain/notifications/Notification"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -65,6 +65,33 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
       const [small, large] = [yield* costs(fans.slice(0, 1_200)), yield* costs(fans)]
       for (const name of Object.keys(small)) assert.isAtMost(large[name], 2 * small[name] + 20, name)
     }), 120_000)
+
+  it.effect(
+    "cost about the same with thirty times the groups of replies, if these are not grouped",
+    () =>
+      Effect.gen(function*() {
+        const [store, sql, fans] = [yield* NotificationStore, yield* SqlClient.SqlClient, yield* crowd(8_000)]
+        const cost = Effect.fnUntraced(function*(groups) {
+          const [star] = yield* people(1)
+          const { id } = yield* post(fans[0])
+          yield* sql`
+          INSERT INTO notifications (account, kind, object, from_account, group_key)
+          SELECT ${star.id}, ${numberOf("mention")}, ${id}, fan, 'reply-' || fan || '-1'
+          FROM unnest(${int8s(fans.slice(0, groups).map((fan) => fan.id))}) fan`
+          yield* likes(yield* post(star), fans)
+          yield* sql`VACUUM notifications`
+          const reads = Effect.all([
+            store.page(star.id, { ...all, kinds: ["mention"] }, newest),
+            store.heads(star.id, all, newest, groupable)
+          ])
+          assert.deepStrictEqual((yield* reads).map((rows) => rows.length), [40, 40])
+          return (yield* withBuffers(reads))[1]
+        })
+        const few = yield* cost(50)
+        assert.isAtMost(yield* cost(1_500), 1.5 * few)
+      }),
+    120_000
+  )
 
   it.effect("are paged like a plain reading of all rows (I7)", () =>
     Effect.gen(function*() {

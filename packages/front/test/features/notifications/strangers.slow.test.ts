@@ -209,6 +209,20 @@ test("those for whom somebody vouches are no newcomers", function*({ ann, bob, e
   assert.isFalse(yield* isNew(bob))
 })
 
+test("an answer without the name makes a newcomer known, unless it is a message", function*({ ann, eve, olga, sql }) {
+  yield* olga.send("PATCH", "x/admin/settings", { spam_protection: true })
+  yield* sql`UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE username <> 'eve'`
+  const toAnn = { in_reply_to_id: (yield* ann.post("An opinion")).id }
+  const replies = yield* Effect.replicateEffect(eve.post("True", toAnn), 5)
+  const toEve = { in_reply_to_id: replies[0].id }
+  yield* ann.message("@olga Is this spam?", toEve)
+  yield* eve.post("Held", toAnn)
+  assert.include(yield* ann.inbox, { notified: "eve eve eve eve eve", held: "eve" })
+  yield* ann.post("Thanks", toEve)
+  yield* eve.post("Shown", toAnn)
+  assert.include(yield* ann.inbox, { notified: "eve eve eve eve eve eve" })
+})
+
 test("a batch uses a newcomer's allowance in the order of its posts", function*({ eve, join, olga, sql }) {
   yield* olga.send("PATCH", "x/admin/settings", { spam_protection: true })
   const names = ["one", "two", "three", "four", "five", "six", "seven", "eight"]

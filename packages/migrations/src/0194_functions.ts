@@ -522,7 +522,12 @@ BEGIN
     OR EXISTS (
       SELECT FROM (
         SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
-      ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL);
+      ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL)
+    OR EXISTS (
+      SELECT FROM (
+        SELECT reply_to_author, visibility FROM posts WHERE author = receiver AND deleted_at IS NULL AND id > other
+        ORDER BY id DESC LIMIT 100
+      ) p WHERE reply_to_author = other AND NOT is_message_or_in_private_group(visibility));
 END $function$`,
   `CREATE OR REPLACE FUNCTION lasting_parts(parts jsonb)
  RETURNS jsonb
