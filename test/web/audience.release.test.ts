@@ -87,7 +87,8 @@ it("an answer to a followers-only post is a comment, and says so", async () => {
   await press(page, "Save")
   await shown(ada.page, "I will carry two boxes", 1)
 
-  await page.goto(`/@ada/${root}`)
+  await page.goto("/@ada")
+  await postWith(page, "I am moving").getByText("I am moving").click()
   await postWith(page, "two boxes").getByRole("img", { name: "Readers of the original post" }).waitFor()
   assert.strictEqual(await postWith(page, "two boxes").locator(".action-repost").count(), 0)
   await openMenu(page, "two boxes")
