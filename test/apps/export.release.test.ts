@@ -31,6 +31,8 @@ const earlier = [
   follow(longId, "ann", { created_at: "2016-01-01 10:00:00.123456+00" }),
   post("old", longId, "2019-05-04", { text: "Archived soup", spoiler_text: "Food", sensitive: false, language: "de" }),
   post("#older", longId, "2019-05-03", { in_reply_to: "old", visibility: "private", custom: { b: [1], a: "\0" } }),
+  post("note", longId, "2019-05-05", { visibility: "only_me", text: "@ann one" }),
+  post("aside", "bob", "2019-05-06", { in_reply_to: "#older", text: "@ann two" }),
   ...Array.from({ length: many }, (_, n) => post(`n${n}`, longId, "2020-01-01")),
   post("run", "ann", "2021-01-01", { text: null, custom: { km: 5 }, activity_type: "run", feeds: ["club:1", 2] }),
   post("code", "ann", "2021-01-02", {
@@ -131,7 +133,7 @@ it.live(
         person: 3,
         follow: 2,
         feed_follow: 1,
-        post: many + 14,
+        post: many + 16,
         like: 5,
         repost: 1,
         block: 0,
@@ -157,6 +159,8 @@ it.live(
         language: "de"
       })
       assert.deepInclude(named("#older"), { visibility: "private", custom: { b: [1], a: "\0" } })
+      assert.deepInclude(named("note"), { visibility: "only_me", text: "@ann one" })
+      assert.deepInclude(named("aside"), { visibility: "comment", in_reply_to: "#older" })
       assert.deepInclude(named(`rookery:${plain.id}`), {
         author: "ann",
         text: awkward,

@@ -76,7 +76,7 @@ it.live("only both flags replace accounts, also in a damaged database", () =>
       yield* run(runAll([damage]))
       for (const [replace, exact] of [[false, false], [true, false], [false, true]]) {
         const { message } = yield* Effect.flip(ask(replace, exact))
-        assert.match(message, /3 days old.*undoes later deletions, blocks and changes of passwords/)
+        assert.match(message, /3 days old.*undoes later deletions, narrowed audiences, blocks and changes of passwords/)
         assert.include(
           message,
           "  rookery restore '/my backups/file' --replace --exact --identity /key --without-key --accept-lost-media\n"

@@ -209,8 +209,8 @@ describe("CSV", () => {
   it.each([
     ["id,username,locked\n1,ann,TRUE\n2,ben,", "locked", true],
     ["id\tusername\tlocked\r\n2\tben\t", "locked", true],
-    [postWith("visibility"), "visibility", "private"],
-    [postWith("feeds,visibility", "news,"), "visibility", "private"],
+    [postWith("visibility"), "visibility", "only_me"],
+    [postWith("feeds,visibility", "news,"), "visibility", "only_me"],
     [postWith("reply_policy"), "reply_policy", "nobody"],
     [postWith("quote_approval_policy"), "quote_approval_policy", "nobody"]
   ])("takes the most private reading of %j, which may be cut off (I20)", async (rows, name, value) => {

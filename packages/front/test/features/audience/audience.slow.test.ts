@@ -49,7 +49,7 @@ const withPeople = (story, options = {}) =>
     options
   )
 
-it.live("a comment is for the readers of its root, also after what 0.11 or a restore would do to it", () =>
+it.live("a comment is for the readers of its root, also if a restore makes that public", () =>
   withPeople(function*({ client, eva, jo, kim, readersOf, sam, sql }) {
     const root = yield* eva.post("For you", { visibility: "private" })
     const reply = (text, more = {}) => jo.post(text, { in_reply_to_id: root.id, ...more })
@@ -70,13 +70,6 @@ it.live("a comment is for the readers of its root, also after what 0.11 or a res
     assert.notProperty((yield* edited()).params, "audience")
     yield* edited("comment")
     assert.strictEqual((yield* edited()).params.audience, "comment")
-
-    const note = yield* jo.post("A note", { visibility: "only_me" })
-    const named = JSON.stringify([{ id: sam.id, username: "sam" }])
-    const rows = yield* sql`
-      UPDATE posts SET mentions = ${named}::text::jsonb WHERE id IN (${BigInt(comment.id)}, ${BigInt(note.id)})
-      RETURNING mentions`
-    assert.deepStrictEqual(rows, [{ mentions: null }, { mentions: null }])
 
     yield* sql`UPDATE posts SET visibility = 0 WHERE id = ${BigInt(root.id)}`
     yield* eventually(Effect.andThen(readLog(client), readersOf(root)), (names) => names === "eva jo kim sam")
