@@ -1,6 +1,6 @@
 /**
  * The pages of a move, as release 0.11 sends and reads them. A receiver stores a missing key as NULL, and ignores a key
- * that it does not know.
+ * that it does not know, such as `replies_as_comments`.
  */
 export const movedKeys = {
   account_notes: "target note",

@@ -109,8 +109,8 @@ it.live("what the catalogue says about keys and indexes is true", () =>
 it("a table of an account's rows says what a move does with them, unless the new account can start without", () => {
   const withoutRule = Catalog.entries.filter(({ owner, personal }) => owner && personal.length === 0)
   const fresh = `account_removals account_roles app_undos attributions authors for_you_lists for_you_rankings
-    for_you_seen for_you_seen_parts group_events group_joins inviter_follows mail_progress post_mentions private_mentions
-    readers sign_up_decisions`
+    for_you_seen for_you_seen_parts group_events group_joins inviter_follows mail_progress past_limits post_mentions
+    private_mentions readers sign_up_decisions`
   assert.includeMembers(Catalog.wordsOf(fresh), withoutRule.map(({ name }) => name))
 })
 
