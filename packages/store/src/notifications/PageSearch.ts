@@ -139,13 +139,15 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
 const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter, grouped }: Search, groupsMax: number) => {
   const wantsOthers = filter.kinds.some((kind) => groupable.includes(kind))
   const wantsReplies = filter.kinds.includes("mention") && grouped.includes("mention")
+  const wantsSingleReplies = filter.kinds.includes("mention") && !wantsReplies
+  const needed = Ranges.indexes.filter((index) => wantsSingleReplies || index !== Ranges.indexOfReplies)
   // The keys of replies sort last.
   const bounds = { ...!wantsOthers && { above: replyGroupPrefix }, ...!wantsReplies && { below: replyGroupPrefix } }
   return Effect.map(
     sql<{ keys: ReadonlyArray<string> }>`
       SELECT ARRAY(${Ranges.groupKeys(sql, account, bounds, groupsMax + 1)}) AS keys WHERE (
         SELECT bool_and(EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid OFFSET 0))
-        FROM unnest(${texts(Ranges.indexes.map(({ name }) => name))}) name)`,
+        FROM unnest(${texts(needed.map(({ name }) => name))}) name)`,
     ([row]) => row !== undefined && row.keys.length <= groupsMax ? row.keys : undefined
   )
 }

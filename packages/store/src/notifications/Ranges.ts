@@ -13,6 +13,12 @@ export const mayShow = "(withdrawn OR (NOT dismissed))"
 /** The range of the replies in all of a person's groups. */
 export const groupedReplies = `(kind = ${numberOf("mention")}) AND (group_key IS NOT NULL)`
 
+export const indexOfReplies: IndexBuild.Definition = {
+  name: "notifications_grouped_replies",
+  table: "notifications",
+  shape: `USING btree (account, filtered, ((id + 0))) WHERE (${groupedReplies} AND (NOT dismissed))`
+}
+
 export const indexes: ReadonlyArray<IndexBuild.Definition> = [{
   name: "notifications_of_group",
   table: "notifications",
@@ -24,11 +30,7 @@ export const indexes: ReadonlyArray<IndexBuild.Definition> = [{
   table: "notifications",
   shape:
     "USING btree (account, kind, ((merged IS NULL)), filtered, ((id + 0))) WHERE ((group_key IS NULL) AND (NOT dismissed))"
-}, {
-  name: "notifications_grouped_replies",
-  table: "notifications",
-  shape: `USING btree (account, filtered, ((id + 0))) WHERE (${groupedReplies} AND (NOT dismissed))`
-}]
+}, indexOfReplies]
 
 export interface Owner {
   readonly account: AccountId

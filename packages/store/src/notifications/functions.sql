@@ -426,9 +426,9 @@ BEGIN
       ) m, post_by_id(m.post_id) p WHERE p.author = receiver AND p.deleted_at IS NULL)
     OR EXISTS (
       SELECT FROM (
-        SELECT reply_to_author, visibility FROM posts WHERE author = receiver AND deleted_at IS NULL AND id > other
+        SELECT reply_to_author, visibility, parts FROM posts WHERE author = receiver AND deleted_at IS NULL AND id > other
         ORDER BY id DESC LIMIT 100
-      ) p WHERE reply_to_author = other AND NOT is_message_or_in_private_group(visibility));
+      ) p WHERE reply_to_author = other AND (NOT is_message_or_in_private_group(visibility) OR parts ? 'commentOn'));
 END $$;
 
 -- How many more posts of a crowd of newcomers may notify a person now. Posts from before the crowd use up the allowance too,

@@ -292,6 +292,7 @@ export const de: Required<Words> = {
     noRoom: "Dieser Browser hat keinen Platz für deinen Entwurf. Schließ diese Seite nicht.",
     targetGone:
       "Den Beitrag zu diesem Entwurf gibt es nicht mehr. Du kannst den Entwurf als neuen Beitrag senden. Prüfe, wer ihn sehen kann.",
+    audienceWaits: "Diese Sichtbarkeit geht erst nach dem Update des Servers. Wähle eine andere, um jetzt zu posten.",
     parentMissing: "Den Beitrag, auf den du antworten willst, gibt es nicht mehr.",
 
     // Pictures

@@ -281,6 +281,7 @@ export const en = {
     noRoom: "Your draft can’t be saved because browser storage is full. Keep this page open.",
     targetGone:
       "The original post is no longer available. You can send this draft as a new post. Check who can see it first.",
+    audienceWaits: "This audience works once the server’s upgrade is complete. To post now, choose another one.",
     parentMissing: "The post you’re replying to is no longer available.",
 
     // Pictures

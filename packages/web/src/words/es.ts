@@ -290,6 +290,8 @@ export const es: Required<Words> = {
     noRoom: "Este navegador no tiene espacio para tu borrador. No cierres esta página.",
     targetGone:
       "La publicación de este borrador ya no existe. Puedes enviarlo como publicación nueva. Comprueba quién puede verla.",
+    audienceWaits:
+      "Esta visibilidad funcionará cuando termine la actualización del servidor. Para publicar ahora, elige otra.",
     parentMissing: "La publicación a la que quieres responder ya no existe.",
 
     // Pictures

@@ -281,6 +281,7 @@ export const zh: Required<Words> = {
     refused: (reason) => `无法发送：${reason}`,
     noRoom: "浏览器存储空间已满，无法保存草稿。请不要关闭此页面。",
     targetGone: "原帖已不存在。你可以把这份草稿作为新帖子发布，请先确认可见范围。",
+    audienceWaits: "服务器升级完成后才能使用此可见范围。如需立即发布，请选择其他范围。",
     parentMissing: "你要回复的帖子已不存在。",
 
     // Pictures

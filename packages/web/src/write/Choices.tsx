@@ -24,7 +24,7 @@ export const VisibilityChoice = ({ audience, draft, isFixed, onChange }: Visibil
   const { words } = useLocale()
   const texts = useGroupTexts()
   const { groups, isGone } = audience
-  // A comment that is published, or whose parent is gone.
+  // A comment that is published, or whose parent no longer takes comments.
   const visibilities = draft.visibility === "comment" ? withComment : audience.visibilities
   const choose = (value: string): void =>
     onChange(

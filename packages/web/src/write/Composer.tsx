@@ -90,7 +90,9 @@ export const Composer = (
   // The pictures of a published post count as gone.
   const mayBeGone = isRestored && !isPublished && !wasAttempted
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
-  const audience = useAudience(withDefaults(draft, defaults, isTargetGone), parent, isPublished ? start : undefined)
+  // A published post may have been narrowed since a restored draft was saved.
+  const chosen = isPublished ? { ...draft, visibility: start.visibility } : draft
+  const audience = useAudience(withDefaults(chosen, defaults, isTargetGone), parent, isPublished ? start : undefined)
   // The scheduled post may have been moved since a restored draft was saved.
   const whole: Draft = { ...useQuoteVisibility(audience.draft), dueAt: start.dueAt }
   const parts = partsOf(whole)

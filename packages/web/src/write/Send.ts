@@ -156,6 +156,7 @@ const passing: ReadonlyArray<Code> = ["disk_full", "rate_limited", "server_error
 /** Says why a post or a message was not sent. */
 export const explainUnsent = (error: unknown, { code: language, words }: Locale, { replyTo }: Target = {}): string => {
   const code = codeOf(error)
+  if (code === "upgrading") return words.write.audienceWaits
   return code === undefined || passing.includes(code) || (code === "not_found" && replyTo !== undefined)
     ? problemOf(error, words.write, language)
     : explainFailure(error, words)

@@ -223,6 +223,17 @@ test("an answer without the name makes a newcomer known, unless it is a message"
   assert.include(yield* ann.inbox, { notified: "eve eve eve eve eve eve" })
 })
 
+test("a comment that answers a newcomer makes them known", function*({ ann, eve, olga, sql }) {
+  yield* olga.send("PATCH", "x/admin/settings", { spam_protection: true })
+  yield* sql`UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE username <> 'eve'`
+  yield* eve.send("POST", `v1/accounts/${ann.id}/follow`)
+  const toAnn = { in_reply_to_id: (yield* ann.post("Among us", { visibility: "private" })).id, visibility: "comment" }
+  const comments = yield* Effect.replicateEffect(eve.post("True", toAnn), 5)
+  yield* ann.post("Thanks", { ...toAnn, in_reply_to_id: comments[0].id })
+  yield* eve.post("Shown", toAnn)
+  assert.include(yield* ann.inbox, { held: "" })
+})
+
 test("a batch uses a newcomer's allowance in the order of its posts", function*({ eve, join, olga, sql }) {
   yield* olga.send("PATCH", "x/admin/settings", { spam_protection: true })
   const names = ["one", "two", "three", "four", "five", "six", "seven", "eight"]

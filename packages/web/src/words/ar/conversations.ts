@@ -46,7 +46,7 @@ export const conversations: AreaTexts["conversations"] = {
     many: "# حسابًا غير متاح",
     other: "# حساب غير متاح"
   }),
-  ended: "عُلِّق أحد حسابات هذه المحادثة أو حُذف، لذا لا تقبل رسائل جديدة.",
+  ended: "أحد حسابات هذه المحادثة غير متاح، لذا لا تقبل رسائل جديدة.",
   continue: "المتابعة مع الآخرين",
 
   // People whom the text mentions

@@ -41,8 +41,7 @@ export const conversations = {
   leftUntold: "Du hast diese Unterhaltung verlassen, aber die anderen konnten nicht informiert werden.",
   rejoin: "Du hast diese Unterhaltung verlassen. Schreib eine Nachricht, um wieder dabei zu sein.",
   gone: counted("de", { one: "1 nicht verfügbares Konto", other: "# nicht verfügbare Konten" }),
-  ended:
-    "Ein Konto in dieser Unterhaltung wurde gesperrt oder gelöscht. Deshalb sind hier keine neuen Nachrichten möglich.",
+  ended: "Ein Konto in dieser Unterhaltung ist nicht verfügbar. Deshalb sind hier keine neuen Nachrichten möglich.",
   continue: "Mit den anderen fortsetzen",
 
   // People whom the text mentions

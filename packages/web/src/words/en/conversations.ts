@@ -41,7 +41,7 @@ export const conversations = {
   leftUntold: "You left this conversation, but the others could not be told.",
   rejoin: "You left this conversation. Write a message to join it again.",
   gone: counted("en", { one: "1 unavailable account", other: "# unavailable accounts" }),
-  ended: "Someone in this conversation was suspended or deleted their account, so it takes no new messages.",
+  ended: "Someone in this conversation is unavailable, so it takes no new messages.",
   continue: "Continue with the others",
 
   // People whom the text mentions

@@ -40,7 +40,7 @@ export const conversations = {
   leftUntold: "Saliste de esta conversación, pero no se pudo avisar a los demás.",
   rejoin: "Saliste de esta conversación. Escribe un mensaje para volver.",
   gone: counted("es", { one: "1 cuenta no disponible", other: "# cuentas no disponibles" }),
-  ended: "Una cuenta de esta conversación fue suspendida o eliminada, así que no admite mensajes nuevos.",
+  ended: "Una cuenta de esta conversación no está disponible, así que no admite mensajes nuevos.",
   continue: "Continuar con los demás",
 
   // People whom the text mentions

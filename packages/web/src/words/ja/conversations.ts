@@ -42,7 +42,7 @@ export const conversations: AreaTexts["conversations"] = {
   leftUntold: "この会話から退出しましたが、他の参加者に知らせることができませんでした。",
   rejoin: "この会話から退出しました。メッセージを書くと再び参加できます。",
   gone: counted("ja", { other: "利用できないアカウント#件" }),
-  ended: "この会話のアカウントが停止または削除されたため、新しいメッセージは送れません。",
+  ended: "この会話に利用できないアカウントがあるため、新しいメッセージは送れません。",
   continue: "残りの人と続ける",
 
   // People whom the text mentions

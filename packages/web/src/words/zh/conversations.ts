@@ -40,7 +40,7 @@ export const conversations: AreaTexts["conversations"] = {
   leftUntold: "你已退出这个对话，但未能告知其他人。",
   rejoin: "你已退出这个对话。发送私信即可重新加入。",
   gone: counted("zh", { other: "# 个不可用的账号" }),
-  ended: "这个对话中有账号已被封禁或删除，因此无法再发送新私信。",
+  ended: "这个对话中有账号不可用，因此无法发送新私信。",
   continue: "与其他人继续",
 
   // People whom the text mentions

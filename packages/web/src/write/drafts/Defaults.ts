@@ -15,6 +15,8 @@ import { partsOf, withParts } from "./ThreadParts.ts"
 
 interface Defaults {
   readonly visibility: Visibility
+  /** The widest default that the parent allows now. Its author may have narrowed it since the draft began. */
+  readonly widest: Visibility
   readonly language: string
   readonly isSensitive: boolean
   /** Undefined if the server does not format posts. */
@@ -31,22 +33,28 @@ export const useDefaults = (parent: Post | undefined): Defaults => {
   const statuses = useQuery(instanceQuery(useApi())).data?.configuration.statuses
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.privacy ?? "private"
+  const widest = parent === undefined ? "public" : visibilityBelow(parent, me)
   return {
     format: statuses?.supportedMimeTypes.includes(contentTypes.markdown) === true ? "markdown" : undefined,
-    visibility: parent === undefined ? preferred : visibilityOfReply(visibilityBelow(parent, me), preferred),
+    visibility: visibilityOfReply(widest, preferred),
+    widest,
     language: preferences?.language ?? languagesIn([navigator.language])[0] ?? code,
     isSensitive: preferences?.sensitive ?? true
   }
 }
 
-export const withDefaults = (
-  draft: Draft,
-  { format, isSensitive, language, visibility }: Defaults,
-  isTargetGone: boolean
-): Draft => ({
-  ...withParts(draft, partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? isSensitive }))),
-  // A post that is gone may have been a direct message.
-  visibility: draft.visibility ?? (isTargetGone ? "direct" : draft.defaultVisibility ?? visibility),
-  format: draft.format ?? format,
-  language: draft.language ?? language
+const visibilityFor = (draft: Draft, { visibility, widest }: Defaults, isTargetGone: boolean): Visibility => {
+  if (!isTargetGone) return draft.visibility ?? visibilityOfReply(widest, draft.defaultVisibility ?? visibility)
+  // A post that is gone may have been a direct message, and takes no comments.
+  return draft.visibility === undefined || draft.visibility === "comment" ? "direct" : draft.visibility
+}
+
+export const withDefaults = (draft: Draft, defaults: Defaults, isTargetGone: boolean): Draft => ({
+  ...withParts(
+    draft,
+    partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? defaults.isSensitive }))
+  ),
+  visibility: visibilityFor(draft, defaults, isTargetGone),
+  format: draft.format ?? defaults.format,
+  language: draft.language ?? defaults.language
 })
