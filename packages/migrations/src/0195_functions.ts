@@ -5,6 +5,7 @@ import { SqlClient } from "effect/sql"
 const statements = [
   `SET LOCAL check_function_bodies = off`,
   `DROP TRIGGER IF EXISTS notify_of_log_entry ON moderation_log`,
+  `DROP TRIGGER IF EXISTS marked_post_edited ON posts`,
   `DROP TRIGGER IF EXISTS cached_notifications_unread ON markers`,
   `DROP TRIGGER IF EXISTS cached_notifications ON scheduled_posts`,
   `DROP TRIGGER IF EXISTS cached_notifications ON mutes`,
@@ -325,9 +326,14 @@ END $function$`,
  LANGUAGE plpgsql
  STABLE
 AS $function$
+DECLARE
+  root bigint := parts ->> 'commentOn';
+  root_author text;
 BEGIN
   IF parts IS NULL THEN RETURN '{}'; END IF;
+  IF root IS NOT NULL THEN SELECT author INTO root_author FROM post_by_id(root); END IF;
   RETURN jsonb_strip_nulls(jsonb_build_object('group', parts -> 'group', 'commentOn', parts -> 'commentOn', 'onlyMe', parts -> 'onlyMe',
+    'rootAuthor', root_author,
     'groupMentions', CASE WHEN has_audience_mark(parts) THEN jsonb_path_query_array(parts, '$.groupMentions[*].id') END,
     'narrowed', CASE WHEN parts -> 'narrowed' IS NOT NULL THEN coalesce(parts #> '{narrowed,quietVersion}', '0') END));
 END $function$`,
@@ -588,6 +594,25 @@ AS $function$
    SELECT of_kind, a.username, coalesce(u.locale, a.default_language, 'en'), subject
    FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
    WHERE a.id = ANY (people) AND NOT a.remote AND a.email IS NOT NULL $function$`,
+  `CREATE OR REPLACE FUNCTION marked_post_edited()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  named bigint[];
+BEGIN
+  WITH gone AS (DELETE FROM post_mentions WHERE post_id = NEW.id RETURNING account) SELECT array_agg(account) INTO named FROM gone;
+  IF named IS NOT NULL THEN
+    DELETE FROM notifications WHERE account = ANY (named) AND kind = 4 AND object = NEW.id
+      AND from_account = NEW.author AND arrived = pg_current_xact_id();
+    DELETE FROM notification_requests r WHERE r.account = ANY (named) AND r.from_account = NEW.author AND NOT r.accepted AND NOT EXISTS (
+      SELECT FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered);
+  END IF;
+  WITH gone AS (DELETE FROM conversation_posts WHERE post_id = NEW.id RETURNING conversation)
+  UPDATE conversations v SET last_post = (SELECT max(post_id) FROM conversation_posts WHERE conversation = v.id AND post_id <> NEW.id)
+  FROM gone WHERE v.id = gone.conversation;
+  RETURN NULL;
+END $function$`,
   `CREATE OR REPLACE FUNCTION mention_verdict(receiver bigint, other bigint, post bigint, thread bigint, private boolean)
  RETURNS smallint
  LANGUAGE plpgsql
@@ -1099,6 +1124,7 @@ $function$`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER marked_post_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN ((new.parts -> 'commentOn'::text) IS NOT NULL OR (new.parts -> 'onlyMe'::text) IS NOT NULL) EXECUTE FUNCTION marked_post_edited()`,
   `CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_log_entry()`
 ]
 

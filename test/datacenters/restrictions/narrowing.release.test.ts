@@ -15,6 +15,7 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
     Cells.run(function*(cells) {
       const { east, south, west } = cells
       const [author, follower, blocked] = [yield* cells.join(east), yield* cells.join(west), yield* cells.join(west)]
+      const loner = yield* cells.join(east)
       const strangers = [yield* cells.join(west), yield* cells.join(south)]
       yield* cells.settle
       yield* follower.send("POST", `/v1/accounts/${author.id}/follow`)
@@ -32,6 +33,11 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
       const home = yield* Cells.listen(follower)
       const everybody = yield* EventStream.listen(strangers[0], "/api/v1/streaming/public")
 
+      // Nobody follows this author, so a sparse cell has only the text and the state of the post.
+      const unfollowed = yield* loner.post("unfollowed")
+      yield* Cells.receives(everybody, unfollowed.id)
+      assert.strictEqual((yield* strangers[0].status(unfollowed.id)).status, 200)
+
       for (const from of ["east", "south"]) cells.stop(from, "west", "poll", "tables")
       yield* author.send("POST", `/v1/accounts/${blocked.id}/block`)
       yield* narrow(first, "private")
@@ -41,6 +47,11 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
       yield* Cells.receives(everybody, first.id)
       yield* Cells.receives(home, second.id)
       yield* Cells.holds(west, "EXISTS (SELECT FROM gossip_waiting)")
+      cells.stop("east", "west", "fetch")
+      yield* loner.send("PUT", `/x/statuses/${unfollowed.id}/audience`, { visibility: "private" })
+      yield* loses(strangers[0], unfollowed)
+      const isDeletion = ({ data, event }) => event === "delete" && data.includes(unfollowed.id)
+      yield* People.until("the deletion in the public stream", everybody, (events) => events.some(isDeletion))
       cells.resumeAll()
       yield* cells.settle
       yield* People.until("the follower's read", follower.status(first.id), ({ status }) => status === 200)

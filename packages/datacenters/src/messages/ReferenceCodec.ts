@@ -20,7 +20,8 @@ const fields = {
   custom: 6,
   commentOn: 7,
   onlyMe: 8,
-  narrowed: 9
+  narrowed: 9,
+  rootAuthor: 10
 } as const
 
 /** A name in the DNS has at most 253 characters. */
@@ -48,7 +49,7 @@ export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: n
     Extensions.put(out, { field: fields.custom, item, value: Buffer.from(change.custom) })
   }
   if (change._tag !== "Post") return
-  const { commentOn, group, groupMentions = [], imported, link, narrowed, onlyMe, quoted } = change
+  const { commentOn, group, groupMentions = [], imported, link, narrowed, onlyMe, quoted, rootAuthor } = change
   if (imported) Extensions.put(out, { field: fields.imported, item, value: new Uint8Array() })
   if (group !== undefined) {
     Extensions.put(out, { field: fields.group, item, value: idsValueOf([group, ...groupMentions]) })
@@ -56,6 +57,7 @@ export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: n
   if (commentOn !== undefined) {
     Extensions.put(out, { field: fields.commentOn, item, value: idsValueOf([commentOn, ...groupMentions]) })
   }
+  if (rootAuthor !== undefined) Extensions.put(out, { field: fields.rootAuthor, item, value: valueOf(rootAuthor) })
   if (onlyMe) Extensions.put(out, { field: fields.onlyMe, item, value: idsValueOf(groupMentions) })
   if (narrowed !== undefined) {
     const value = ByteCodec.writer(8)
@@ -104,6 +106,7 @@ export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, ite
   const customs = Extensions.take({ ...from }, fields.custom)
   const groups = Extensions.take({ ...from }, fields.group)
   const comments = Extensions.take({ ...from }, fields.commentOn)
+  const rootAuthors = Extensions.take({ ...from }, fields.rootAuthor)
   const onlyMes = Extensions.take({ ...from }, fields.onlyMe)
   const narrowings = Extensions.take({ ...from }, fields.narrowed)
   const reactions = Extensions.take({ ...from }, fields.reactions)
@@ -121,6 +124,7 @@ export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, ite
       ...(link && { link: linkOf(link) }),
       ...(group && withMentions(group, (value) => ({ group: ByteCodec.takeAccount(value) }))),
       ...(comment && withMentions(comment, (value) => ({ commentOn: ByteCodec.takePost(value) }))),
+      ...(rootAuthors.has(item) && { rootAuthor: ByteCodec.takeAccount(ByteCodec.reader(rootAuthors.get(item)!)) }),
       ...(onlyMe && withMentions(onlyMe, () => ({ onlyMe: true as const }))),
       ...(narrowed && { narrowed: ByteCodec.takeNumber(ByteCodec.reader(narrowed)) }),
       ...(imports.has(item) && { imported: true as const })

@@ -95,8 +95,10 @@ export interface ReplicatedPost extends Sent {
   readonly group?: AccountId
   /** The root of a comment. */
   readonly commentOn?: PostId
+  /** The author of that root, if the sender has its row. A receiver without the row notifies only their followers. */
+  readonly rootAuthor?: AccountId
   readonly onlyMe?: true
-  /** Only with one of these three: the people whom the post mentions without giving them access. */
+  /** Only with `group`, `commentOn` or `onlyMe`: the people whom the post mentions without giving them access. */
   readonly groupMentions?: ReadonlyArray<AccountId>
   /** Set once the author has narrowed the post: to the version that must cause no live events, or to 0. */
   readonly narrowed?: number

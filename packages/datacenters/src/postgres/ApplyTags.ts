@@ -9,7 +9,13 @@ import { groupOf, isMessage, isPublic } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
-import { audienceOf, type ReplicatedPost, type ReplicatedTombstone, sourceOf } from "../messages/ReplicatedChange.ts"
+import {
+  audienceOf,
+  isQuiet,
+  type ReplicatedPost,
+  type ReplicatedTombstone,
+  sourceOf
+} from "../messages/ReplicatedChange.ts"
 import type { Sources } from "./Sources.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -55,6 +61,19 @@ export const eventsOf =
       ? []
       : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]
   }
+
+/**
+ * Returns the events for the deleted and narrowed posts that have none in `known`. The delivery remembers the timelines
+ * that recent posts went to.
+ */
+export const deletionsWithoutRows = (
+  changes: ReadonlyArray<ReplicatedPost | ReplicatedTombstone>,
+  known: ReadonlyArray<RemotePostEvent>
+): ReadonlyArray<RemotePostEvent> => {
+  const withEvents = new Set(known.map(({ id }) => id))
+  return changes.filter((change) => change._tag === "Tombstone" || (change.narrowed !== undefined && !isQuiet(change)))
+    .filter(({ id }) => !withEvents.has(id)).map(({ id }) => ({ id, kind: "delete", timelines: [], recipients: [] }))
+}
 
 interface StoredPost {
   readonly id: PostId

@@ -13,6 +13,7 @@ const partsOf = (post: ReplicatedPost): string | null =>
   !hasParts(post) ? null : JSON.stringify({
     group: post.group?.toString(),
     commentOn: post.commentOn?.toString(),
+    rootAuthor: post.rootAuthor?.toString(),
     onlyMe: post.onlyMe,
     groupMentions: markOf(post) && (post.groupMentions ?? []).map(withoutName),
     narrowed: post.narrowed === undefined ? undefined : { to: visibilities[post.visibility] }

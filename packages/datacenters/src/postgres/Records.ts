@@ -8,6 +8,7 @@ import {
   isMessageOrInPrivateGroup,
   isOpenToFollowers
 } from "@rookery/store/posts/AudienceSql"
+import { allEverywhereSql } from "@rookery/store/releases/FeatureLevelStore"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind } from "../gossip/GossipTypes.ts"
 import { kinds } from "../messages/ReplicatedChange.ts"
@@ -98,12 +99,19 @@ const keepersIf = (condition: string, post: string) => ({
   askers: `CASE WHEN ${condition} THEN ${keepersOf(post).askers} ELSE ${mentioned(post)} END`
 })
 
+/** While 0.11 runs anywhere, all datacenters compare as it does. Otherwise its digests would never be equal. */
+const knowsAudiences = allEverywhereSql("audiences")
+
+/** Condition: the post is announced to all datacenters, even if it is stored as direct. */
+const goesToAll = (post: string): string => `(${isInGroup(post)} OR ${hasMark(post)} AND ${knowsAudiences})`
+
 /**
  * The state of the live post `r`. It shows where a process of an earlier version has dropped the group or the root, or
  * has stored a version without its narrower visibility. Other posts have the same state as in 0.11.
  */
 const liveState = `version + (${isInGroup("r")}::int::bigint << 32)
-  + (CASE WHEN ${isComment("r")} OR r.parts -> 'narrowed' IS NOT NULL THEN r.visibility ELSE 0 END::bigint << 33)`
+  + (CASE WHEN (${isComment("r")} OR r.parts -> 'narrowed' IS NOT NULL) AND ${knowsAudiences}
+    THEN r.visibility ELSE 0 END::bigint << 33)`
 
 /** Live direct posts have a kind of their own. Their tombstones are compared here, with all datacenters. */
 const posts: Source["rows"] = (sql, { deletedAfter, from, to }) => {
@@ -119,7 +127,7 @@ const posts: Source["rows"] = (sql, { deletedAfter, from, to }) => {
 
 /** Posts of private groups, comments and "only me" are stored as direct posts. */
 const direct: Source["rows"] = (sql, { from, to, withAllDirect }) => {
-  const reach = withAllDirect ? { reach: reaches.all } : keepersIf(hasMark("r"), "r")
+  const reach = withAllDirect ? { reach: reaches.all } : keepersIf(goesToAll("r"), "r")
   return sql`${select(sql, { ...reach, key: "id", state: liveState })}
       FROM posts r WHERE id >= ${from} AND id < ${to} AND ${sql.literal(isMessageOrInPrivateGroup())}
         AND deleted_at IS NULL`
@@ -177,7 +185,7 @@ const polls: Source["rows"] = (sql, { from, to, withAllDirect }) => {
     ...keepersOf("p"),
     key: "r.post_id",
     state: "r.version",
-    reach: `CASE WHEN p.id IS NOT NULL AND (${withAllDirect} OR ${isOpenToFollowers("p")} OR ${hasMark("p")})
+    reach: `CASE WHEN p.id IS NOT NULL AND (${withAllDirect} OR ${isOpenToFollowers("p")} OR ${goesToAll("p")})
       THEN ${reaches.keepers} END`
   })
   return sql`${columns} FROM polls r

@@ -40,6 +40,7 @@ const idNames = new Set([
   "quoted",
   "group",
   "commentOn",
+  "rootAuthor",
   "follower",
   "followee",
   "account",

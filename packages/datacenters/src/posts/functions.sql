@@ -146,9 +146,14 @@ END $$;
 
 -- Returns the parts that decide a post's audience, as they are sent.
 CREATE FUNCTION gossip_group(parts jsonb) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$
+DECLARE
+  root bigint := parts ->> 'commentOn';
+  root_author text;
 BEGIN
   IF parts IS NULL THEN RETURN '{}'; END IF;
+  IF root IS NOT NULL THEN SELECT author INTO root_author FROM post_by_id(root); END IF;
   RETURN jsonb_strip_nulls(jsonb_build_object('group', parts -> 'group', 'commentOn', parts -> 'commentOn', 'onlyMe', parts -> 'onlyMe',
+    'rootAuthor', root_author,
     'groupMentions', CASE WHEN has_audience_mark(parts) THEN jsonb_path_query_array(parts, '$.groupMentions[*].id') END,
     'narrowed', CASE WHEN parts -> 'narrowed' IS NOT NULL THEN coalesce(parts #> '{narrowed,quietVersion}', '0') END));
 END $$;

@@ -87,20 +87,25 @@ const editAgain = Effect.fnUntraced(function*(copy: ReplicatedPost, content: Pos
 /** Adopts a page of posts and tombstones. Pages must come in the order of ids, so that a repost finds its original. */
 export const adoptPosts = Effect.fnUntraced(
   function*<E>(sql: SqlClient.SqlClient, copies: ChangeSet, fetchContents: FetchContents<E>) {
-    const versions = yield* standingOf(sql, copies)
+    const { versions, visibilities: stored } = yield* standingOf(sql, copies)
     const outcomes: Array<Outcome> = []
     for (const { id } of copies.Tombstone.filter(({ id }) => (versions.get(id) ?? 0) > 0)) {
       yield* remove(sql, id)
       outcomes.push("postsDeleted")
     }
     const tombstones = copies.Tombstone.filter(({ id }) => !versions.has(id))
-    const newer = copies.Post.filter(({ id, version }) => versions.get(id) !== 0 && version > (versions.get(id) ?? 0))
+    // A narrowing may have reached a copy without its version.
+    const newer = copies.Post.filter(({ id, version, visibility }) =>
+      versions.get(id) !== 0 && (version > (versions.get(id) ?? 0) || visibility > stored.get(id)!)
+    )
     const contents = yield* fetchContents(newer)
     const adopt = Effect.fnUntraced(function*(copy: ReplicatedPost) {
       const content = contents.get(copy.id)
       if (!versions.has(copy.id)) return (yield* publishAgain(sql, copy, content)) ? "postsRecovered" : "postsLost"
       const target = Narrowing.targetOf(copy.visibility)
-      if (target !== undefined) yield* narrow(sql, copy.author, [copy.id], target, true)
+      const narrowed = target === undefined ? [] : yield* narrow(sql, copy.author, [copy.id], target, true)
+      // If the narrowing accounts for the copy's version, nothing else has changed.
+      if (versions.get(copy.id)! + narrowed.length >= copy.version) return undefined
       if (content !== undefined) yield* editAgain(copy, content)
       yield* supersede(sql, copy)
       return content === undefined ? "editsLost" : "editsRecovered"
@@ -115,7 +120,7 @@ export const adoptPosts = Effect.fnUntraced(
           deletedAt: yield* Clock.currentTimeMillis
         })
       }
-      outcomes.push(outcome)
+      if (outcome !== undefined) outcomes.push(outcome)
     }
     yield* sql.withTransaction(addTombstones(sql, tombstones))
     return outcomes

@@ -20,7 +20,7 @@ const change = GossipFixture.post(0)
 const { id } = change
 const content = { id, version: change.version, text: "text", spoiler: "", language: null, mentions: [], media: [] }
 const version: PostEdit = { text: "text", spoiler: "", sensitive: false, at: 1, media: [], poll: null }
-const postOf = (fields: Partial<Post>) => ({ ...content, editedAt: 1, ...fields }) as Post
+const postOf = (fields: Partial<Post>) => ({ ...content, editedAt: 1, visibility: "public", ...fields }) as Post
 
 const datacenters = Effect.gen(function*() {
   const links = LinksMemory.make(GossipFixture.names)
@@ -42,6 +42,15 @@ describe("parts of a remote post", () => {
       assert.deepStrictEqual(yield* Histories.of(west, postOf({}))!, versions)
       assert.strictEqual((yield* Histories.of(west, postOf({ editedAt: null, parts }))!)[0]!.parts, parts)
     })))
+
+  it("never widen a post, whether the row or the text knows of a narrowing", () => {
+    const mentions = [{ id: change.author, username: "bob" }]
+    const onlyMe = postOf({ absent: true, visibility: "direct", parts: PartsBlob.ofJson({ onlyMe: true }) })
+    assert.deepInclude(withContent(onlyMe, { ...content, mentions }), { visibility: "direct", mentions: [] })
+    const narrowed = { ...content, mentions, parts: PartsBlob.ofJson({ narrowed: { to: "private" } }) }
+    const wide = postOf({ absent: true })
+    assert.deepInclude(withContent(wide, narrowed), { visibility: "private", mentions })
+  })
 
   it("count towards the size of an answer, and stay with their items if some do not fit", () => {
     const large = Array.from({ length: 100 }, (_, n) => PartsBlob.ofJson({ n, later: "é".repeat(8_000) })!)

@@ -132,6 +132,22 @@ describe("GossipMessage", () => {
     }
   )
 
+  it("keeps the audience of each post", () => {
+    const [named, root] = [[6n, 7n], { commentOn: 5n, visibility: 3 }]
+    const changes = [
+      { ...root, rootAuthor: 8n, groupMentions: named },
+      {},
+      { ...root, groupMentions: [] },
+      { visibility: 3, onlyMe: true, groupMentions: named, version: 3, narrowed: 3 },
+      { visibility: 3, onlyMe: true, groupMentions: [] },
+      { visibility: 2, version: 2, narrowed: 0 }
+    ].map((fields) => ({ ...plain, ...fields }) as ReplicatedChange)
+    assert.deepStrictEqual(GossipMessage.decode(south, 0, GossipMessage.encode("north", changes)), {
+      _tag: "Changes",
+      changes
+    })
+  })
+
   it("takes 19 bytes for a post, 43 for a reply, and less than 20 for a post with its share of the header", () => {
     const many = GossipMessage.encode("north", Array.from({ length: 500 }, () => plain))
     assert.strictEqual(

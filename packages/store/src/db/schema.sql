@@ -2044,6 +2044,7 @@ CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW WHEN ((ol
 CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_changed();
 CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND NOT is_message(new.visibility, new.parts) AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
 CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER marked_post_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN ((new.parts -> 'commentOn'::text) IS NOT NULL OR (new.parts -> 'onlyMe'::text) IS NOT NULL) EXECUTE FUNCTION marked_post_edited();
 CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
 CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();

@@ -4,7 +4,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { bools, int8s, storable, texts } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
-import { groupOf, hasRemoteRoot, isInAudience, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
+import { groupOf, isInPrivateGroup, isKnownReader, isMember } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { mayStartThread } from "../replies/ReplySql.ts"
 import { hearsGroupOf } from "./GroupSql.ts"
@@ -40,7 +40,7 @@ const quoted = "coalesce((a.parts::jsonb ->> 'quote')::bigint, (SELECT quoted FR
 export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): Statement.Fragment => sql`
       SELECT (m ->> 'id')::bigint, ${notificationKind.mention}::int, a.author, a.id, false
       FROM ${sql.literal(posts)} a, jsonb_array_elements(a.parts::jsonb -> 'groupMentions') m
-      WHERE ${sql.literal(isInAudience("(m ->> 'id')::bigint", "a", hasRemoteRoot("a")))}`
+      WHERE ${sql.literal(isKnownReader("(m ->> 'id')::bigint", "a"))}`
 
 /** Selects the members whom the posts in `accepted` mention or quote. */
 export const namedMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}

@@ -64,6 +64,26 @@ CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW
   WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group') IS NOT NULL
     OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
 
+-- Takes back what an edit through 0.11 has delivered, since that release takes a comment or "only me" for a message.
+CREATE FUNCTION marked_post_edited() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+  named bigint[];
+BEGIN
+  WITH gone AS (DELETE FROM post_mentions WHERE post_id = NEW.id RETURNING account) SELECT array_agg(account) INTO named FROM gone;
+  IF named IS NOT NULL THEN
+    DELETE FROM notifications WHERE account = ANY (named) AND kind = :notification.mention AND object = NEW.id
+      AND from_account = NEW.author AND arrived = pg_current_xact_id();
+    DELETE FROM notification_requests r WHERE r.account = ANY (named) AND r.from_account = NEW.author AND NOT r.accepted AND NOT EXISTS (
+      SELECT FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered);
+  END IF;
+  WITH gone AS (DELETE FROM conversation_posts WHERE post_id = NEW.id RETURNING conversation)
+  UPDATE conversations v SET last_post = (SELECT max(post_id) FROM conversation_posts WHERE conversation = v.id AND post_id <> NEW.id)
+  FROM gone WHERE v.id = gone.conversation;
+  RETURN NULL;
+END $$;
+CREATE TRIGGER marked_post_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW
+  WHEN ((new.parts -> 'commentOn') IS NOT NULL OR (new.parts -> 'onlyMe') IS NOT NULL) EXECUTE FUNCTION marked_post_edited();
+
 -- Whether a person is in a group, and neither suspended, frozen nor deleted.
 CREATE FUNCTION can_act_in_group(who bigint, target bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN

@@ -91,6 +91,14 @@ export const isInAudience = (
     ELSE ${hasRow("post_mentions named", `named.account = ${account} AND named.post_id = ${post}.id`)}
       OR (${isFollowersOnly(post)} AND ${follows(account, `${post}.author`)}) END)`
 
+/** The same, for notifications. If another datacenter has the root, a remote comment's part `rootAuthor` stands in for it. */
+export const isKnownReader = (account: string, post: string): string =>
+  isInAudience(
+    account,
+    post,
+    `${hasRemoteRoot(post)} AND ${follows(account, `(${post}.parts::jsonb ->> 'rootAuthor')::bigint`)}`
+  )
+
 /** The post with this id is by the account, or mentions it now. */
 export const namesOrIsBy = (post: string, account: string): string => `EXISTS (SELECT FROM post_by_id(${post}) p
   WHERE p.author = ${account} OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${account}::text)))`

@@ -15,7 +15,7 @@ import { notifySubscribers } from "../notifications/Fanouts.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { parentAuthorOf } from "../replies/ReplySql.ts"
-import { hasRemoteRoot, isInAudience, isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
+import { isKnownReader, isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
 import type { StoredMentions } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { columnsOf } from "./PublishRows.ts"
@@ -44,7 +44,7 @@ const conditions = {
   // A post with a mark (Audience.ts) has no rows in `named_people`.
   isPrivateMention: isMessageOrInPrivateGroup("a"),
   parentAuthor: parentAuthorOf("a", "a.answered"),
-  parentAuthorMayRead: isInAudience("parent.author", "a", hasRemoteRoot("a"))
+  parentAuthorMayRead: isKnownReader("parent.author", "a")
 }
 
 /** `input`: the drafts, with their position from 1 as `ord`. */

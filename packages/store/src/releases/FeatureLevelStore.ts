@@ -22,6 +22,13 @@ const freshMillis = 1_000
 export const allHereSql = (sql: SqlClient.SqlClient, feature: FeatureLevels.Feature): Statement.Fragment =>
   sql`processes_have_level(${FeatureLevels.features[feature]}::int)`
 
+/** The same for all datacenters, as SQL that a statement evaluates once. */
+export const allEverywhereSql = (feature: FeatureLevels.Feature): string => {
+  const level = FeatureLevels.features[feature]
+  return `(SELECT processes_have_level(${level}) AND NOT EXISTS (
+    SELECT FROM gossip_datacenters JOIN datacenter_levels USING (number) WHERE NOT own AND level < ${level}))`
+}
+
 const read = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   // A holder is the name of its process, a slash and a random part.
   const behind = yield* sql<Levels["behind"][number]>`

@@ -116,15 +116,15 @@ export const liftLimit = Effect.fnUntraced(function*(story, person) {
   Model.liftLimit(story.model, person)
 })
 
-/** Whether the cell has every ban and removal that the group's cell has told others of. */
-export const hasHeard = Effect.fnUntraced(function*(cell, group) {
-  const query = `SELECT FROM access_changes WHERE account = ${group.id} AND id NOT IN (TABLE unapplied_access_changes)`
-  return (yield* rows(cell, query)).length === (yield* rows(group.cell, query)).length
+/** Whether the cell has every block, removal and lock that the source's cell has told others of. */
+export const hasHeard = Effect.fnUntraced(function*(cell, source) {
+  const query = `SELECT FROM access_changes WHERE account = ${source.id} AND id NOT IN (TABLE unapplied_access_changes)`
+  return (yield* rows(cell, query)).length === (yield* rows(source.cell, query)).length
 })
 
 /** The step up to which the author's cell will know the restrictions of the source, in the next step. */
 const knownUpTo = Effect.fnUntraced(function*({ heardUpTo, model }, author, source) {
-  if (!source?.isGroup) return model.now + 1
+  if (source === undefined || source === author) return model.now + 1
   const key = `${author.cell.name} ${source.name}`
   if (yield* hasHeard(author.cell, source)) heardUpTo.set(key, model.now + 1)
   return heardUpTo.get(key)
@@ -157,25 +157,33 @@ export const post = (story, author, source) => {
     : publish(story, "post to followers", { author, source }, { visibility: "private", in_reply_to_id: thread })
 }
 
-/** Comments on a post for followers. The author must be in its cell, which knows all its author's restrictions. */
+/** Comments on a post for followers. */
 export const comment = Effect.fnUntraced(function*(story, author, root) {
-  const word = Leaks.wordOf(story.model.now + 1)
+  const [word, known] = [Leaks.wordOf(story.model.now + 1), yield* knownUpTo(story, author, root.source)]
   const body = { status: `${word} #${Leaks.topic}`, in_reply_to_id: root.id, visibility: "comment" }
   const { json, status } = yield* act(story, "comment", author, root, "POST", "/v1/statuses", body)
   if (status !== 200) return undefined
   const written = { id: json.id, author, source: root.source, root }
-  Model.write(story.model, written, word, story.model.now)
+  Model.write(story.model, written, word, known)
+  if (author.cell !== root.author.cell) count(story, "comments from another cell")
   return written
 })
 
-/** Publishes a post for everybody and narrows it to followers. The edit that follows is a private text like any other. */
-export const narrowed = Effect.fnUntraced(function*(story, author) {
+/**
+ * Publishes a post for everybody that names `named`, and narrows it to followers, and maybe on to "only me". An edit
+ * follows each step, with a private text like any other.
+ */
+export const narrowed = Effect.fnUntraced(function*(story, author, named) {
   const { json } = yield* act(story, "post to all", author, author, "POST", "/v1/statuses", {
-    status: `#${Leaks.topic}`
+    status: `@${named.name} #${Leaks.topic}`
   })
   for (const reader of story.people) yield* Leaks.read(story, reader, `/v1/statuses/${json.id}`)
-  yield* mustAct(story, "narrow", author, json, "PUT", `/x/statuses/${json.id}/audience`, { visibility: "private" })
-  return yield* edit(story, { id: json.id, author, source: author })
+  const narrowTo = (visibility) =>
+    Effect.andThen(
+      mustAct(story, `narrow to ${visibility}`, author, json, "PUT", `/x/statuses/${json.id}/audience`, { visibility }),
+      edit(story, { id: json.id, author, source: visibility === "private" ? author : undefined })
+    )
+  return yield* Effect.forEach(["private", "only_me"].slice(0, 1 + story.random.int(2)), narrowTo)
 })
 
 export const edit = Effect.fnUntraced(function*(story, post) {

@@ -116,6 +116,6 @@ export const healAndCheck = Effect.fnUntraced(function*(story, since) {
   for (const [tie, relation] of ties) Model.agree(model, tie, relation)
   for (const [person, state] of sanctioned) if (state === "lifted") sanctioned.delete(person)
   for (const { name } of cells.deployment.all) {
-    for (const group of groups) heardUpTo.set(`${name} ${group.name}`, model.now)
+    for (const source of [...people, ...groups]) heardUpTo.set(`${name} ${source.name}`, model.now)
   }
 })

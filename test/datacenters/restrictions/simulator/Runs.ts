@@ -15,7 +15,7 @@ const essentials = [
   "private texts received",
   "posts that had to arrive",
   "comment",
-  "narrow"
+  "narrow to private"
 ]
 
 export const limitMillis = millis + 900_000

@@ -44,15 +44,15 @@ const write = (story, author, source) => {
     : Acts.post(story, author, source)
 }
 
-/** Comments on a post for the source's followers, from the source's own cell. */
-const comment = Effect.fnUntraced(function*(story, source) {
+/** Comments on a post for the source's followers, from this cell if the source has a follower there. */
+const comment = Effect.fnUntraced(function*(story, source, cell) {
   const roots = story.model.posts.filter((post) => post.source === source)
   const root = story.random.pick(roots) ?? (yield* Acts.post(story, source, source))
   const isFollower = (person) => person !== source && Model.tieOf(story.model, person, source).isSteady
   const author = prefer(
     story,
     story.people,
-    (person) => person.cell === source.cell && isFollower(person),
+    (person) => person.cell === cell && isFollower(person),
     (one) => one === source
   )
   return root && (yield* Acts.comment(story, author, root))
@@ -121,11 +121,35 @@ const overtake = (restrict, holds) =>
     yield* actAtRandom(story, 2)
     yield* restrict(story, reader, source)
     yield* actAtRandom(story, 1)
-    const others = source.isGroup ? [] : [yield* comment(story, source), yield* Acts.narrowed(story, source)]
+    const others = source.isGroup
+      ? []
+      : [yield* comment(story, source, source.cell), ...yield* Acts.narrowed(story, source, reader)]
     yield* watch(story, reader, [...others, yield* write(story, source.owner ?? source, source)], repairs)
   })
 
 const shutOut = (story, ...tie) => (story.random.chance(0.5) ? Acts.block : Acts.remove)(story, ...tie)
+
+/** A cell that has heard of a restriction writes for the source's readers, while the source's cell may not reach the reader's. */
+const fromThirdCell = (isGroup, writeIn) =>
+  Effect.fnUntraced(function*(story) {
+    const all = tiesOf(story).filter((tie) => isBetweenCells(tie) && Boolean(tie.source.isGroup) === isGroup)
+    const hasWriter = ({ reader, source }) =>
+      all.some((tie) => tie.isSteady && tie.source === source && tie.reader.cell !== reader.cell)
+    const { reader, source } = prefer(
+      story,
+      all,
+      (tie) => tie.isSteady && hasWriter(tie),
+      hasWriter,
+      ({ isSteady }) => isSteady
+    )
+    const third = story.cells.deployment.all.find((cell) => cell !== reader.cell && cell !== source.cell)
+    const repairs = [...yield* disturb(story, source.cell, reader.cell), ...yield* disturb(story, third, reader.cell)]
+    story.cells.network.heal(source.cell.name, third.name)
+    story.cells.resume(source.cell.name, third.name, "poll", "tables")
+    yield* shutOut(story, reader, source)
+    yield* People.until(`${third.name} hears of it`, Acts.hasHeard(third, source), Boolean)
+    yield* watch(story, reader, [yield* writeIn(story, source, third)], Seeded.shuffled(story.random, repairs).slice(3))
+  })
 
 const episodes = {
   follower: overtake(shutOut, ({ source }) => !source.isGroup),
@@ -134,19 +158,12 @@ const episodes = {
     (story, reader, source) => Effect.andThen(Acts.setLocked(story, source, true), Acts.follow(story, reader, source)),
     ({ isWanted, source }) => !isWanted && !source.isGroup
   ),
-  /** A cell that has heard of a ban writes to the group, while the group's own cell may not reach the banned person's. */
-  thirdCell: Effect.fnUntraced(function*(story) {
-    const ties = tiesOf(story).filter((tie) => isBetweenCells(tie) && tie.source.isGroup)
-    const { reader, source } = prefer(story, ties, ({ isSteady }) => isSteady)
-    const third = story.cells.deployment.all.find((cell) => cell !== reader.cell && cell !== source.cell)
-    const repairs = [...yield* disturb(story, source.cell, reader.cell), ...yield* disturb(story, third, reader.cell)]
-    story.cells.network.heal(source.cell.name, third.name)
-    story.cells.resume(source.cell.name, third.name, "poll", "tables")
-    yield* shutOut(story, reader, source)
-    yield* People.until(`${third.name} hears of it`, Acts.hasHeard(third, source), Boolean)
-    const author = prefer(story, membersOf(story, source), ({ cell }) => cell === third)
-    yield* watch(story, reader, [yield* write(story, author, source)], Seeded.shuffled(story.random, repairs).slice(3))
-  }),
+  thirdCell: fromThirdCell(
+    true,
+    (story, source, third) =>
+      write(story, prefer(story, membersOf(story, source), ({ cell }) => cell === third), source)
+  ),
+  thirdCellComment: fromThirdCell(false, comment),
   limit: Effect.fnUntraced(function*(story) {
     const ties = tiesOf(story).filter((tie) => isBetweenCells(tie) && !tie.source.isGroup)
     const isStranger = (tie) => Model.isStranger(tie) && !story.sanctioned.has(tie.source)
