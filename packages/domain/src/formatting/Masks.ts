@@ -3,7 +3,7 @@
  * parser slow. A masked text is as long as its source, so positions in one are positions in the other.
  */
 import type * as TextTokens from "../text/TextTokens.ts"
-import * as Accidents from "./Accidents.ts"
+import { hidden, hide, without as withoutAccidents } from "./Accidents.ts"
 import * as LineStarts from "./LineStarts.ts"
 import * as Tails from "./Tails.ts"
 
@@ -16,8 +16,6 @@ const namedLinksMax = 100
 const codeSignsMax = 2_000
 /** Each such backslash leaves a backtick that may search the rest of its paragraph in vain. */
 const splitBackticksMax = 10
-
-const { hidden, hide } = Accidents
 
 const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0
 
@@ -36,7 +34,7 @@ const targetOf = (source: string, { end, kind, start }: TextTokens.Part): string
 
 /** Hides accidents, the signs inside links, mentions and hashtags, and all brackets but those of `[name](link)`. */
 const withoutSignsInWords = (source: string): Tails.Decided => {
-  const [text, tokens] = [Accidents.without(source), Tails.tokensOf(source)]
+  const [text, tokens] = [withoutAccidents(source), Tails.tokensOf(source)]
   let masked = ""
   for (const token of tokens) {
     if (token.start < masked.length) continue

@@ -3,13 +3,13 @@ import "../styles/forms.css"
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { ownAccountQuery } from "../api/Queries.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { type OwnAccount, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { commentOfferKey } from "../StorageKeys.ts"
 import { useWords } from "../words/Words.ts"
-import { defaultsQuery } from "../write/Queries.ts"
 import { useAudienceTexts } from "./Texts.ts"
 
 export const CommentSwitch = ({ own }: { readonly own: OwnAccount }): ReactNode => {
@@ -27,7 +27,8 @@ const offeredKey = ({ id }: OwnAccount): string => `${commentOfferKey}-${id}`
 
 /** Shows the setting in the composer, until the member has sent a comment from this browser. */
 export const CommentOffer = ({ isSending }: { readonly isSending: boolean }): ReactNode => {
-  const own = useQuery(defaultsQuery(useApi())).data
+  // The composer has loaded it.
+  const own = useQuery({ ...ownAccountQuery(useApi()), enabled: false }).data
   const [isDue] = useState(() =>
     own?.source.repliesAsComments === false && localStorage.getItem(offeredKey(own)) === null
   )

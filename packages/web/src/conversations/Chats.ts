@@ -25,10 +25,6 @@ export const keyOf = (people: ReadonlyArray<Named>): string =>
 
 export const pathOfChat = (people: ReadonlyArray<Named>): string => `/conversations/@${keyOf(people)}`
 
-/** People who are gone have no names, so a conversation stands for them. */
-export const pathOfListed = ({ conversations, goneCount, people }: Chat): string =>
-  pathOfChat(people) + (goneCount > 0 ? `?conversation=${conversations[0]!.id}` : "")
-
 /** Every name takes room in each message, since the API finds recipients in the text. */
 export const peopleMax = 10
 

@@ -22,14 +22,17 @@ import { Time } from "../parts/Time.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { type Chat, pathOfListed, withoutAddress } from "./Chats.ts"
+import { type Chat, pathOfChat, withoutAddress } from "./Chats.ts"
 import { Faces } from "./Faces.tsx"
 import { markRead, removeChat, useChats } from "./ListedChats.ts"
 import { conversationsQuery } from "./Queries.ts"
 import { conversationsOf, titleOf } from "./Texts.ts"
-import { useLeaveItems } from "./useLeaveItems.ts"
 
 const excerptMax = 160
+
+/** People who are gone have no names, so a conversation stands for them. */
+const pathOfListed = ({ conversations, goneCount, people }: Chat): string =>
+  pathOfChat(people) + (goneCount > 0 ? `?conversation=${conversations[0]!.id}` : "")
 
 const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const words = useWords()
@@ -41,7 +44,6 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const remove = (): void => void removeChat(api, chat).then(() => say(texts.removed), fail)
   return [
     { id: "read", icon: "check", label: chat.isUnread ? texts.markRead : texts.markUnread, run: toggle },
-    ...useLeaveItems(chat),
     {
       id: "remove",
       icon: "trash",

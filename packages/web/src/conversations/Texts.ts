@@ -13,5 +13,5 @@ export const conversationsOf = (words: Words): AreaTexts["conversations"] =>
 /** Names a chat by the people other than the viewer. */
 export const titleOf = (others: ReadonlyArray<Account>, { code, words }: Locale, goneCount = 0): string => {
   const names = [...others.map(nameOf).map(isolated), ...goneCount > 0 ? [conversationsOf(words).gone(goneCount)] : []]
-  return names.length === 0 ? words.chatWithNobody : new Intl.ListFormat(code).format(names)
+  return names.length === 0 ? conversationsOf(words).withNobody : new Intl.ListFormat(code).format(names)
 }

@@ -73,7 +73,6 @@ export const ar: Required<Words> = {
     other: "# إشعار غير مقروء"
   }),
   messagesTitle: "الرسائل",
-  chatWithNobody: "أنت فقط",
   listsTitle: "القوائم",
   bookmarks: "العلامات المرجعية",
   favourites: "الإعجابات",

@@ -47,7 +47,6 @@ export const de: Required<Words> = {
   notifications: "Mitteilungen",
   unread: counted("de", { other: "# ungelesen" }),
   messagesTitle: "Nachrichten",
-  chatWithNobody: "Nur du",
   listsTitle: "Listen",
   bookmarks: "Lesezeichen",
   favourites: "Gefällt mir",

@@ -43,7 +43,6 @@ export const en = {
   notifications: "Notifications",
   unread: counted("en", { one: "# unread", other: "# unread" }),
   messagesTitle: "Messages",
-  chatWithNobody: "Only you",
   listsTitle: "Lists",
   bookmarks: "Bookmarks",
   favourites: "Likes",

@@ -48,7 +48,6 @@ export const es: Required<Words> = {
   notifications: "Notificaciones",
   unread: counted("es", { other: "# sin leer" }),
   messagesTitle: "Mensajes",
-  chatWithNobody: "Solo tú",
   listsTitle: "Listas",
   bookmarks: "Marcadores",
   favourites: "Me gusta",

@@ -44,7 +44,6 @@ export const ja: Required<Words> = {
   notifications: "通知",
   unread: counted("ja", { other: "未読#件" }),
   messagesTitle: "メッセージ",
-  chatWithNobody: "自分のみ",
   listsTitle: "リスト",
   bookmarks: "ブックマーク",
   favourites: "いいね",

@@ -44,7 +44,6 @@ export const zh: Required<Words> = {
   notifications: "通知",
   unread: counted("zh", { other: "# 条未读" }),
   messagesTitle: "私信",
-  chatWithNobody: "仅自己",
   listsTitle: "列表",
   bookmarks: "收藏",
   favourites: "赞过",

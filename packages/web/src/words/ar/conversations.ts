@@ -9,6 +9,7 @@ export const conversations: AreaTexts["conversations"] = {
   write: "رسالة جديدة",
   writeTo: (name) => `مراسلة ${isolated(name)}`,
   unread: "غير مقروءة",
+  withNobody: "أنت فقط",
   options: "خيارات",
   markRead: "وضع علامة مقروءة",
   markUnread: "وضع علامة غير مقروءة",

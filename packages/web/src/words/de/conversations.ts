@@ -8,6 +8,7 @@ export const conversations = {
   write: "Neue Nachricht",
   writeTo: (name: string) => `Nachricht an ${name}`,
   unread: "Ungelesen",
+  withNobody: "Nur du",
   options: "Optionen",
   markRead: "Als gelesen markieren",
   markUnread: "Als ungelesen markieren",

@@ -8,6 +8,7 @@ export const conversations = {
   write: "New message",
   writeTo: (name: string) => `Message ${name}`,
   unread: "Unread",
+  withNobody: "Only you",
   options: "Options",
   markRead: "Mark as read",
   markUnread: "Mark as unread",

@@ -8,6 +8,7 @@ export const conversations = {
   write: "Nuevo mensaje",
   writeTo: (name: string) => `Enviar un mensaje a ${name}`,
   unread: "Sin leer",
+  withNobody: "Solo tú",
   options: "Opciones",
   markRead: "Marcar como leído",
   markUnread: "Marcar como no leído",

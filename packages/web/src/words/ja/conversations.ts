@@ -9,6 +9,7 @@ export const conversations: AreaTexts["conversations"] = {
   write: "新しいメッセージ",
   writeTo: (name) => `${name}さんにメッセージ`,
   unread: "未読",
+  withNobody: "自分のみ",
   options: "オプション",
   markRead: "既読にする",
   markUnread: "未読にする",

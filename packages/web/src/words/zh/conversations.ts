@@ -9,6 +9,7 @@ export const conversations: AreaTexts["conversations"] = {
   write: "写私信",
   writeTo: (name) => `给 ${name} 发私信`,
   unread: "未读",
+  withNobody: "仅自己",
   options: "选项",
   markRead: "标为已读",
   markUnread: "标为未读",
