@@ -2,6 +2,7 @@
 import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
 import { audience } from "./ar/community/audience.ts"
+import { drafts } from "./ar/community/drafts.ts"
 import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
 import { refusals } from "./ar/community/refusals.ts"
@@ -450,17 +451,9 @@ export const ar: Required<Words> = {
     tooSoon: "يجب أن يكون الموعد بعد خمس دقائق من الآن على الأقل.",
 
     // Drafts and scheduled posts
-    draftsTitle: "المسودات والمنشورات المجدولة",
     drafts: "المسودات",
-    draftsEmpty: "لا توجد مسودات",
-    draftsEmptyHint: "ما لم يكتمل يبقى هنا، في هذا المتصفح.",
     continue: "متابعة الكتابة",
-    discardQuestion: "حذف هذه المسودة؟",
-    cancelQuestion: "حذف هذا المنشور؟ لن يُنشر.",
     scheduled: "المنشورات المجدولة",
-    scheduledEmpty: "لا توجد منشورات مجدولة",
-    scheduledEmptyHint: "أثناء كتابة منشور، اختر «المزيد» ثم «النشر لاحقًا».",
-    changeTime: "تغيير الوقت",
     cancel: "إلغاء",
 
     // The menu of a post
@@ -541,6 +534,7 @@ export const ar: Required<Words> = {
     push,
     quotes,
     audience,
+    drafts,
     replies,
     reports,
     sanctions,

@@ -5,6 +5,7 @@
 import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
 import { audience } from "./de/community/audience.ts"
+import { drafts } from "./de/community/drafts.ts"
 import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
 import { refusals } from "./de/community/refusals.ts"
@@ -339,17 +340,9 @@ export const de: Required<Words> = {
     tooSoon: "Wähle eine Zeit, die mindestens 5 Minuten in der Zukunft liegt.",
 
     // Drafts and scheduled posts
-    draftsTitle: "Entwürfe und geplante Beiträge",
     drafts: "Entwürfe",
-    draftsEmpty: "Keine Entwürfe",
-    draftsEmptyHint: "Was du nicht fertig schreibst, bleibt hier, in diesem Browser.",
     continue: "Weiterschreiben",
-    discardQuestion: "Diesen Entwurf löschen?",
-    cancelQuestion: "Diesen Beitrag löschen? Er wird dann nicht gepostet.",
     scheduled: "Geplante Beiträge",
-    scheduledEmpty: "Nichts geplant",
-    scheduledEmptyHint: "Wähle beim Schreiben „Mehr“ und dann „Später posten“.",
-    changeTime: "Zeit ändern",
     cancel: "Abbrechen",
 
     // The menu of a post
@@ -431,6 +424,7 @@ export const de: Required<Words> = {
     push,
     quotes,
     audience,
+    drafts,
     replies,
     reports,
     sanctions,

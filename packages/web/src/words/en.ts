@@ -2,6 +2,7 @@
 import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
 import type { audience } from "./en/community/audience.ts"
+import type { drafts } from "./en/community/drafts.ts"
 import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
 import { refusals } from "./en/community/refusals.ts"
@@ -328,17 +329,9 @@ export const en = {
     tooSoon: "Choose a time at least 5 minutes from now.",
 
     // Drafts and scheduled posts
-    draftsTitle: "Drafts and scheduled posts",
     drafts: "Drafts",
-    draftsEmpty: "No drafts",
-    draftsEmptyHint: "Unfinished posts are saved here, in this browser.",
     continue: "Continue",
-    discardQuestion: "Delete this draft?",
-    cancelQuestion: "Delete this scheduled post? It won’t be published.",
     scheduled: "Scheduled posts",
-    scheduledEmpty: "No scheduled posts",
-    scheduledEmptyHint: "To schedule a post, choose “More” and then “Post later” while writing it.",
-    changeTime: "Change time",
     cancel: "Cancel",
 
     // The menu of a post
@@ -422,6 +415,7 @@ export type AreaTexts = WordsOf<{
   push: typeof push
   quotes: typeof quotes
   audience: typeof audience
+  drafts: typeof drafts
   replies: typeof replies
   reports: typeof reports
   sanctions: typeof sanctions

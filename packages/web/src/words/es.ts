@@ -7,6 +7,7 @@ import type { Words } from "./en.ts"
 import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
 import { audience } from "./es/community/audience.ts"
+import { drafts } from "./es/community/drafts.ts"
 import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
 import { refusals } from "./es/community/refusals.ts"
@@ -338,17 +339,9 @@ export const es: Required<Words> = {
     tooSoon: "Elige una hora para la que falten al menos 5 minutos.",
 
     // Drafts and scheduled posts
-    draftsTitle: "Borradores y programadas",
     drafts: "Borradores",
-    draftsEmpty: "No hay borradores",
-    draftsEmptyHint: "Lo que no termines se queda aquí, en este navegador.",
     continue: "Continuar",
-    discardQuestion: "¿Eliminar este borrador?",
-    cancelQuestion: "¿Eliminar esta publicación? No aparecerá.",
     scheduled: "Publicaciones programadas",
-    scheduledEmpty: "No hay nada programado",
-    scheduledEmptyHint: "Mientras escribes, elige «Más» y luego «Publicar más tarde».",
-    changeTime: "Cambiar hora",
     cancel: "Cancelar",
 
     // The menu of a post
@@ -430,6 +423,7 @@ export const es: Required<Words> = {
     push,
     quotes,
     audience,
+    drafts,
     replies,
     reports,
     sanctions,

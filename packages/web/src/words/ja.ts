@@ -4,6 +4,7 @@ import { counted } from "./Grammar.ts"
 import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
 import { audience } from "./ja/community/audience.ts"
+import { drafts } from "./ja/community/drafts.ts"
 import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
 import { refusals } from "./ja/community/refusals.ts"
@@ -330,17 +331,9 @@ export const ja: Required<Words> = {
     tooSoon: "5分以上先の日時を選んでください。",
 
     // Drafts and scheduled posts
-    draftsTitle: "下書きと予約投稿",
     drafts: "下書き",
-    draftsEmpty: "下書きはありません",
-    draftsEmptyHint: "書きかけの投稿は、このブラウザーに保存されます。",
     continue: "続きを書く",
-    discardQuestion: "この下書きを削除しますか？",
-    cancelQuestion: "この予約投稿を削除しますか？投稿はされません。",
     scheduled: "予約投稿",
-    scheduledEmpty: "予約投稿はありません",
-    scheduledEmptyHint: "投稿を書くとき、「その他」から「日時を指定して投稿」を選びます。",
-    changeTime: "日時を変更",
     cancel: "キャンセル",
 
     // The menu of a post
@@ -421,6 +414,7 @@ export const ja: Required<Words> = {
     push,
     quotes,
     audience,
+    drafts,
     replies,
     reports,
     sanctions,

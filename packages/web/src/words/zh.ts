@@ -4,6 +4,7 @@ import { counted } from "./Grammar.ts"
 import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
 import { audience } from "./zh/community/audience.ts"
+import { drafts } from "./zh/community/drafts.ts"
 import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
 import { refusals } from "./zh/community/refusals.ts"
@@ -328,17 +329,9 @@ export const zh: Required<Words> = {
     tooSoon: "请选择至少 5 分钟之后的时间。",
 
     // Drafts and scheduled posts
-    draftsTitle: "草稿和定时帖子",
     drafts: "草稿",
-    draftsEmpty: "没有草稿",
-    draftsEmptyHint: "没写完的帖子会保存在此浏览器中。",
     continue: "继续",
-    discardQuestion: "删除这份草稿？",
-    cancelQuestion: "删除这条定时帖子？它将不会发布。",
     scheduled: "定时帖子",
-    scheduledEmpty: "没有定时帖子",
-    scheduledEmptyHint: "写帖子时，选择“更多”，再选择“稍后发布”。",
-    changeTime: "更改时间",
     cancel: "取消",
 
     // The menu of a post
@@ -419,6 +412,7 @@ export const zh: Required<Words> = {
     push,
     quotes,
     audience,
+    drafts,
     replies,
     reports,
     sanctions,

@@ -13,6 +13,8 @@ import { PageHeader } from "../../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../../parts/States.tsx"
 import { Time, useNow } from "../../parts/Time.tsx"
 import { directionOf } from "../../posts/Direction.ts"
+import { useTexts } from "../../words/Areas.ts"
+import { drafts as draftTexts } from "../../words/en/community/drafts.ts"
 import * as Times from "../../words/Times.ts"
 import { useLocale, useWords } from "../../words/Words.ts"
 import { type ScheduledPost, scheduledQuery } from "../Queries.ts"
@@ -58,9 +60,10 @@ const addressOf = (target: string): string => {
 
 const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
   const words = useWords().write
+  const texts = useTexts("drafts", draftTexts)
   const [drafts, setDrafts] = useState(() => list(localStorage, me.id))
   const discard = (target: string): void =>
-    ask({ text: words.discardQuestion, yes: words.delete, no: words.keep }, () => {
+    ask({ text: texts.discardQuestion, yes: words.delete, no: words.keep }, () => {
       remove(localStorage, keyOf(me.id, target))
       setDrafts(list(localStorage, me.id))
     })
@@ -68,8 +71,8 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
     <section>
       <h2 className="section-title">{words.drafts}</h2>
       {drafts.length === 0 && (
-        <Empty title={words.draftsEmpty}>
-          <p>{words.draftsEmptyHint}</p>
+        <Empty title={texts.draftsEmpty}>
+          <p>{texts.draftsEmptyHint}</p>
           <NextStep to="write" />
         </Empty>
       )}
@@ -124,6 +127,7 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
 const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => {
   const locale = useLocale()
   const { code, words: { write: words } } = locale
+  const texts = useTexts("drafts", draftTexts)
   const api = useApi()
   const [isOpen, setOpen] = useState(false)
   const reasons = notifiedOf(locale.words).failure
@@ -133,7 +137,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
     scheduled: id
   })
   const cancel = (): void =>
-    ask({ text: words.cancelQuestion, yes: words.delete, no: words.keep }, () => {
+    ask({ text: texts.cancelQuestion, yes: words.delete, no: words.keep }, () => {
       api.v1.scheduledStatuses.$select(id).remove({ deleteMedia: true }).catch(
         (error: unknown) => say(explainFailure(error, locale.words))
       )
@@ -151,7 +155,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
         : (
           <>
             <a className="button" href={`/write?${target}`}>{words.edit}</a>
-            <button type="button" className="button" onClick={() => setOpen(true)}>{words.changeTime}</button>
+            <button type="button" className="button" onClick={() => setOpen(true)}>{texts.changeTime}</button>
             <button type="button" className="button button-danger" onClick={cancel}>{words.delete}</button>
           </>
         )}
@@ -161,6 +165,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
 
 const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
   const words = useWords().write
+  const texts = useTexts("drafts", draftTexts)
   const query = scheduledQuery(me.token)
   const { data, isError, refetch } = useQuery(query)
   return (
@@ -168,8 +173,8 @@ const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
       <h2 className="section-title">{words.scheduled}</h2>
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
       {data?.length === 0 && (
-        <Empty title={words.scheduledEmpty}>
-          <p>{words.scheduledEmptyHint}</p>
+        <Empty title={texts.scheduledEmpty}>
+          <p>{texts.scheduledEmptyHint}</p>
           <NextStep to="write" />
         </Empty>
       )}
@@ -181,11 +186,11 @@ const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
 }
 
 export default function DraftsPage(): ReactNode {
-  const words = useWords().write
+  const texts = useTexts("drafts", draftTexts)
   const me = useMe()
   return (
     <>
-      <PageHeader title={words.draftsTitle} hasBack />
+      <PageHeader title={texts.draftsTitle} hasBack />
       {me !== undefined && (
         <>
           <Scheduled me={me} />

@@ -1,0 +1,11 @@
+/** Texts of the page that lists drafts and scheduled posts. */
+export const drafts = {
+  cancelQuestion: "Diesen Beitrag löschen? Er wird dann nicht gepostet.",
+  changeTime: "Zeit ändern",
+  discardQuestion: "Diesen Entwurf löschen?",
+  draftsEmpty: "Keine Entwürfe",
+  draftsEmptyHint: "Was du nicht fertig schreibst, bleibt hier, in diesem Browser.",
+  draftsTitle: "Entwürfe und geplante Beiträge",
+  scheduledEmpty: "Nichts geplant",
+  scheduledEmptyHint: "Wähle beim Schreiben „Mehr“ und dann „Später posten“."
+}

@@ -1,0 +1,11 @@
+/** Texts of the page that lists drafts and scheduled posts. */
+export const drafts = {
+  cancelQuestion: "Delete this scheduled post? It won’t be published.",
+  changeTime: "Change time",
+  discardQuestion: "Delete this draft?",
+  draftsEmpty: "No drafts",
+  draftsEmptyHint: "Unfinished posts are saved here, in this browser.",
+  draftsTitle: "Drafts and scheduled posts",
+  scheduledEmpty: "No scheduled posts",
+  scheduledEmptyHint: "To schedule a post, choose “More” and then “Post later” while writing it."
+}

@@ -1,0 +1,11 @@
+/** Texts of the page that lists drafts and scheduled posts. */
+export const drafts = {
+  cancelQuestion: "¿Eliminar esta publicación? No aparecerá.",
+  changeTime: "Cambiar hora",
+  discardQuestion: "¿Eliminar este borrador?",
+  draftsEmpty: "No hay borradores",
+  draftsEmptyHint: "Lo que no termines se queda aquí, en este navegador.",
+  draftsTitle: "Borradores y programadas",
+  scheduledEmpty: "No hay nada programado",
+  scheduledEmptyHint: "Mientras escribes, elige «Más» y luego «Publicar más tarde»."
+}

@@ -1,0 +1,11 @@
+/** Texts of the page that lists drafts and scheduled posts. */
+export const drafts = {
+  cancelQuestion: "この予約投稿を削除しますか？投稿はされません。",
+  changeTime: "日時を変更",
+  discardQuestion: "この下書きを削除しますか？",
+  draftsEmpty: "下書きはありません",
+  draftsEmptyHint: "書きかけの投稿は、このブラウザーに保存されます。",
+  draftsTitle: "下書きと予約投稿",
+  scheduledEmpty: "予約投稿はありません",
+  scheduledEmptyHint: "投稿を書くとき、「その他」から「日時を指定して投稿」を選びます。"
+}
