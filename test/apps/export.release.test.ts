@@ -17,7 +17,7 @@ import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { query } from "../datacenters/inProcess/People.ts"
 import { until } from "../datacenters/People.ts"
 import * as Apps from "./AppClient.ts"
-import { exportFrom, follow, importInto, like, linesOf, post } from "./Data.ts"
+import { exportFrom, follow, importInto, like, linesOf, person, post } from "./Data.ts"
 
 const longId = "12345678901234567891"
 const awkward = '=1+1; "a",\r\n```\n# b\n```\n\t@ann 鸦 '
@@ -61,6 +61,15 @@ const setUp = Effect.gen(function*() {
   return { east, app, by, url }
 })
 
+const archive = (east: Deployment.Datacenter) =>
+  until(
+    "old posts are archived",
+    Effect.repeat(east.run(step(Snowflake.floorAt(Date.now()))), {
+      until: ({ did }) => ["idle", "busy", "held up"].includes(did)
+    }),
+    ({ did }) => did === "idle"
+  )
+
 const fill = Effect.fnUntraced(function*({ app, by, east, url }: Effect.Success<typeof setUp>) {
   const [ann, , dan] = yield* Effect.forEach(["ann", "bob", "dan"], app.person)
   const note = `https://example.org/${"a".repeat(600)}`
@@ -93,13 +102,7 @@ const fill = Effect.fnUntraced(function*({ app, by, east, url }: Effect.Success<
   yield* by("bob", "statuses", { media_ids: [picture.id] })
   yield* by("dan", "statuses", { status: "Spam" })
   yield* by("olga", `admin/accounts/${dan.account.id}/action`, { type: "suspend" })
-  yield* until(
-    "old posts are archived",
-    Effect.repeat(east.run(step(Snowflake.floorAt(Date.now()))), {
-      until: ({ did }) => ["idle", "busy", "held up"].includes(did)
-    }),
-    ({ did }) => did === "idle"
-  )
+  yield* archive(east)
   assert.isNotEmpty(yield* query(east, "SELECT FROM posts WHERE content = 2 AND parts ->> 'externalId' = 'old'"))
   return plain
 })
@@ -201,4 +204,93 @@ it.live(
       assert.strictEqual((yield* exportFrom(east, "jsonl", slowCell)).text, text)
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
   400_000
+)
+
+const people = ["eva", "jo", "kim"]
+
+const thread = [
+  ...people.map((id) => person(id)),
+  follow("jo", "eva"),
+  follow("kim", "eva"),
+  ...["kept", "deleted"].flatMap((root) => [
+    post(root, "eva", "2020-01-01", { visibility: "private" }),
+    post(`${root}/jo`, "jo", "2020-01-02", { in_reply_to: root }),
+    post(`${root}/kim`, "kim", "2020-01-03", { in_reply_to: `${root}/jo`, visibility: "comment" })
+  ]),
+  post("soup", "eva", "2020-01-04", { feeds: ["news"] }),
+  like("jo", "soup"),
+  like("jo", "deleted/kim")
+]
+
+const idsIn = (east: Deployment.Datacenter) =>
+  Effect.map(
+    query(east, "SELECT parts ->> 'externalId' AS name, id::text FROM posts WHERE deleted_at IS NULL"),
+    (rows) => Object.fromEntries(rows.map(({ id, name }) => [name, id]))
+  )
+
+/** By the app's id of each post. */
+const readersIn = Effect.fnUntraced(function*({ by, east }: Effect.Success<typeof setUp>) {
+  const wanted = Object.values(yield* idsIn(east)).map((id) => `id[]=${id}`).join("&")
+  const readers = {}
+  for (const name of people) {
+    for (const { external_id } of yield* by(name, `statuses?${wanted}`, {}, "GET")) {
+      ;(readers[external_id] ??= []).push(name)
+    }
+  }
+  return readers
+})
+
+it.live(
+  "comments and narrowed posts, also archived ones, keep their readers and likes in an export",
+  () =>
+    Effect.gen(function*() {
+      const [first, second] = [yield* setUp, yield* setUp]
+      yield* importInto(first.east, linesOf(thread))
+      yield* archive(first.east)
+      const ids = yield* idsIn(first.east)
+      assert.isNotEmpty(yield* query(first.east, `SELECT FROM posts WHERE content = 2 AND id = ${ids.soup}`))
+      assert.deepStrictEqual((yield* readersIn(first))["deleted/kim"], people)
+      const narrow = (id) => first.by("eva", `../x/statuses/${id}/audience`, { visibility: "only_me" }, "PUT")
+      const soup = yield* narrow(ids.soup)
+      assert.include(soup, { audience: "only_me", content: "<p>soup</p>" })
+      assert.notProperty(soup, "feeds")
+      yield* narrow(ids.kept)
+      yield* first.by("eva", `statuses/${ids.deleted}`, {}, "DELETE")
+      const readers = {
+        "kept": ["eva"],
+        "kept/jo": ["eva", "jo"],
+        "kept/kim": ["eva", "kim"],
+        "deleted/jo": ["jo"],
+        "deleted/kim": ["kim"],
+        "soup": ["eva"]
+      }
+      assert.deepStrictEqual(yield* readersIn(first), readers)
+
+      assert.strictEqual(
+        (yield* importInto(second.east, (yield* exportFrom(first.east, "jsonl")).text)).likes.written,
+        2
+      )
+      // The parent of this one is stored already.
+      const late = post("late", "kim", "2020-01-05", { in_reply_to: "deleted/jo", visibility: "comment" })
+      yield* importInto(second.east, linesOf([late]))
+      assert.deepStrictEqual(yield* readersIn(second), { ...readers, late: ["kim"] })
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  120_000
+)
+
+it.live(
+  "an import writes no comments and nothing for only me while a datacenter of 0.11 runs",
+  () =>
+    Effect.gen(function*() {
+      const { east } = yield* setUp
+      yield* query(east, "INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'old', false, '{}')")
+      yield* query(east, "INSERT INTO datacenter_levels VALUES (9, 7)")
+      const lines = linesOf([...thread, post("note", "eva", "2020-01-01", { visibility: "only_me" })])
+      const { message } = yield* Effect.flip(importInto(east, lines))
+      assert.match(message, /comment is available once the server's upgrade is finished[^]*only_me is available/)
+      yield* importInto(east, lines, { skipBadLines: true })
+      const replies = yield* query(east, "SELECT visibility FROM posts WHERE reply_to IS NOT NULL OR visibility = 3")
+      assert.deepStrictEqual(replies, [{ visibility: 2 }, { visibility: 2 }])
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  120_000
 )

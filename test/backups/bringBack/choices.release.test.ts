@@ -101,7 +101,7 @@ it(
 it(
   "what people have refused since the backup stays refused, also over two runs",
   () => inVillage(async ({ bringBack, erase, file, logIn, settle, signUp, sql, succeed, whileRunning }) => {
-    const { ann, bob, cat, choir, quote, song } = await whileRunning(async () => {
+    const { ann, bob, cat, choir, note, quote, song, toast } = await whileRunning(async () => {
       const [ann, bob, cat] = [await signUp("ann"), await signUp("bob"), await signUp("cat")]
       await ann(`POST v1/accounts/${bob.id}/follow`)
       const choir = await bob("POST x/groups", { username: "choir", visibility: "private" })
@@ -110,7 +110,14 @@ it(
         await member(`POST v1/accounts/${choir.id}/follow`)
       }
       const song = await ann.post("A song", { group_id: choir.id })
+      const [note, toast] = [
+        await ann.post("@bob https://example.org/a"),
+        await ann.post("@cat Cheers", { quoted_status_id: (await cat.post("A crane")).id })
+      ]
+      await ann(`POST v1/statuses/${note.id}/pin`)
       return {
+        note,
+        toast,
         ann,
         bob,
         cat,
@@ -121,6 +128,8 @@ it(
     })
     await succeed("backup", file)
     await whileRunning(async () => {
+      await ann(`PUT x/statuses/${note.id}/audience`, { visibility: "only_me" })
+      await ann(`PUT x/statuses/${toast.id}/audience`, { visibility: "private" })
       await bob(`POST v1/accounts/${ann.id}/remove_from_followers`)
       await bob(`POST v1/statuses/${quote.quote.quoted_status.id}/quotes/${quote.id}/revoke`)
       await ann(`PUT v1/statuses/${quote.id}/interaction_policy`, { quote_approval_policy: "nobody" })
@@ -138,7 +147,17 @@ it(
     expect(await sql(`SELECT follower FROM follows WHERE followee = ${choir.id} AND active`)).toEqual([{
       follower: BigInt(bob.id)
     }])
+    expect(await sql(`SELECT visibility, mentions FROM posts WHERE id = ${note.id}`)).toEqual([
+      { visibility: 3, mentions: null }
+    ])
+    for (const table of ["post_mentions", "post_links", "pins"]) {
+      expect(await sql(`SELECT FROM ${table} WHERE post_id = ${note.id}`), table).toEqual([])
+    }
     await whileRunning(async () => {
+      expect(await cat(`GET v1/statuses/${toast.id}`)).toMatchObject({
+        visibility: "private",
+        quote: { quoted_status: { quotes_count: 0 } }
+      })
       expect(await relationOf(await logIn("ann"), bob)).toMatchObject({ following: false })
       expect(await bob(`GET v1/statuses/${song.id}`)).toMatchObject({ content: song.content })
       expect(await bob(`GET v1/statuses/${quote.id}`)).toMatchObject({

@@ -76,6 +76,7 @@ interface Run {
   readonly options: Options
   readonly app: ImportWrites.ImportingApp
   readonly pictures: PictureImport.Pictures
+  readonly rules: Rules.Rules
 }
 
 /** Works on the next batch while the following step has the last one, so that this process and Postgres overlap. */
@@ -92,8 +93,8 @@ export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" 
 })
 
 /** Reads the file into `staging`, and checks each line by itself. */
-const read = Effect.fnUntraced(function*(staging: Staging.Staging, run: Run, rules: Rules.Rules) {
-  const { file } = run.options
+const read = Effect.fnUntraced(function*(staging: Staging.Staging, run: Run) {
+  const { options: { file }, rules } = run
   const format = yield* attempt(file.path, () => Formats.byContent(file))
   const lines = Stream.fromAsyncIterable(
     Formats.formats[format].batchesOf(file, BATCH),
@@ -121,9 +122,9 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, run: Run, rul
 
 /** Reads and checks the whole file. Fails unless its good lines may be imported. */
 const stage = Effect.fnUntraced(
-  function*(staging: Staging.Staging, run: Run, rules: Rules.Rules, site: Site | undefined) {
+  function*(staging: Staging.Staging, run: Run, site: Site | undefined) {
     const { file, skipBadLines } = run.options
-    yield* read(staging, run, rules)
+    yield* read(staging, run)
     if (site !== undefined) {
       yield* Stream.runForEach(
         staging.missingPosts,
@@ -186,7 +187,7 @@ const hidingsOf = (kind: "block" | "mute", batch: ReadonlyArray<Staging.Resolved
 const referenceOf = ({ other, otherAccount, otherPerson }: Staging.Resolved): ImportPosts.Reference | undefined =>
   other === null || (otherPerson && otherAccount === null) ? undefined : { externalId: other, author: otherAccount }
 
-const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: AccountId): ImportPosts.EarlierPost => {
+const postOf = ({ app, options, rules }: Run, staged: Staging.Resolved, author: AccountId): ImportPosts.EarlierPost => {
   const { at, data, id } = staged
   const post = JSON.parse(data) as Line<"post">
   const [text, spoiler] = [post.text?.toWellFormed() ?? "", post.spoiler_text?.toWellFormed() ?? ""]
@@ -210,7 +211,7 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     at,
     parent: referenceOf(staged),
     inheritsVisibility,
-    ...post.visibility === "comment" && { isComment: true },
+    isComment: post.visibility === "comment" || (inheritsVisibility && rules.hasAudiences),
     ...post.pictures !== undefined && { pictures: post.pictures },
     draft: PartsBlob.attach(draft, parts)
   }
@@ -295,9 +296,9 @@ export const importData = Effect.fnUntraced(
       uploads: pictures.uploads
     })
     const writer = site?.around(here) ?? here
-    const run: Run = { options, app, pictures }
     if (site !== undefined) yield* site.awaitPeople([])
-    const counts = yield* stage(staging, run, yield* Rules.load(options, app.id, Snowflake.millisOf(start)), site)
+    const run: Run = { options, app, pictures, rules: yield* Rules.load(options, app.id, Snowflake.millisOf(start)) }
+    const counts = yield* stage(staging, run, site)
 
     const persons = yield* writeAll(
       "people",

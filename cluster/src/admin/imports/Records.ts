@@ -53,7 +53,9 @@ const valuesOf = (kind: Kind, given: Line, rules: Rules): Read<Line> => {
 /** Returns all that a post stores in its parts. */
 export const partsOf = (post: Fields.Line<"post">): Read<PartsBlob.PartsBlob | undefined> => {
   const changes: Line = { createdAt: post.created_at, externalId: post.id }
-  if (Audience.ownNames.some((name) => name === post.visibility)) changes.onlyMe = true
+  if (post.visibility === "only_me") changes.onlyMe = true
+  // Until its root is found.
+  if (post.visibility === "comment") changes.onlyMe = "orphan"
   for (const [name, { part }] of Fields.of("post")) if (part !== undefined) changes[part] = (post as Line)[name]
   return Result.flatMap(Parts.patchOf(changes), (patch) => PartsBlob.patched(undefined, patch))
 }
@@ -69,9 +71,12 @@ const causeOf = (result: Read<unknown>, name: string): string | undefined =>
 const withShortNames = (text: string): string =>
   TextTokens.withNames(text, (name) => Fields.isUsername(name) ? "x" : name)
 
-const problemOfPost = (post: Fields.Line<"post">, { app }: Rules): string | undefined => {
+const problemOfPost = (post: Fields.Line<"post">, { app, hasAudiences }: Rules): string | undefined => {
   const { feeds = [], reply_policy = "everybody", text = "" } = post
   const visibility = Audience.storedFor(post.visibility ?? "public")
+  if (visibility === Audience.storedWithMark && !hasAudiences) {
+    return `visibility: ${post.visibility} is available once the server's upgrade is finished`
+  }
   if (!hasContent(text, post.custom, post.pictures)) return "text: is empty"
   if (!TextLength.fitsInPost(withShortNames(text), postCharacters.max, post.spoiler_text)) {
     return `text: has more than ${postCharacters.max} characters`

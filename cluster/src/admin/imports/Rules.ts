@@ -3,6 +3,7 @@
  * posts, and an export also has posts that were written under other options.
  */
 import * as ArtworkStore from "@rookery/store/community/ArtworkStore"
+import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { DateOrder } from "./Times.ts"
 
@@ -16,10 +17,13 @@ export interface Rules extends Given {
   readonly app: bigint
   /** Of the server's custom emoji. */
   readonly shortcodes: ReadonlySet<string>
+  /** Whether every process knows comments and "only me". One of 0.11 would store them as messages. */
+  readonly hasAudiences: boolean
 }
 
 export const load = Effect.fnUntraced(function*({ dates }: Given, app: bigint, now: number) {
   const emoji = yield* (yield* ArtworkStore.make).emoji
-  const rules: Rules = { now, app, dates, shortcodes: new Set(emoji.map(({ shortcode }) => shortcode)) }
+  const hasAudiences = yield* (yield* FeatureLevelStore.make).allEverywhere("audiences")
+  const rules: Rules = { now, app, dates, hasAudiences, shortcodes: new Set(emoji.map(({ shortcode }) => shortcode)) }
   return rules
 })

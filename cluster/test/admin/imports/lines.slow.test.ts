@@ -15,6 +15,7 @@ const { folderWith } = useFiles()
 const rules = {
   now: Date.UTC(2026, 0),
   app: 7n,
+  hasAudiences: true,
   shortcodes: new Set(["party"])
 }
 

@@ -40,8 +40,11 @@ const fields = {
   hiddenReplies: Schema.Array(PostId),
   /** The visibility that the author has given the published post. store/posts/audience/Narrowing.ts writes and reads more keys. */
   narrowed: Schema.Struct({ to: Visibility }),
-  /** Only the author may read the post (Audience.ts). It is never removed. SQL reads it too. */
-  onlyMe: Schema.Literal(true),
+  /**
+   * Only the author may read the post (Audience.ts). It is never removed. SQL reads it too. An orphan is an imported
+   * comment whose root is missing.
+   */
+  onlyMe: Schema.Literals([true, "orphan"]),
   /** The post that this one quotes. It never changes. */
   quote: PostId,
   /** Who may quote this post besides its author. Without it, everybody may. */

@@ -250,8 +250,8 @@ BEGIN
       SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
     WHERE n.from_account = NEW.followee
   ) OR EXISTS (
-    SELECT FROM (
-      SELECT object FROM notifications WHERE account = NEW.follower AND kind = :notification.mention ORDER BY object DESC LIMIT 100
+    SELECT FROM unnest('{:notification.mention, :notification.quote}'::smallint[]) k, LATERAL (
+      SELECT object FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 100
     ) n, post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL
   ) THEN
     PERFORM log_notified_among(ARRAY[NEW.follower]);

@@ -1,4 +1,5 @@
 /** Reads what an app's accounts have in this datacenter, in pages, for an export. */
+import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as Media from "@rookery/domain/media/Media"
@@ -115,14 +116,16 @@ const renamedIn = (sql: SqlClient.SqlClient, posts: ReadonlyArray<Post>): Sql<Re
   Effect.map(
     sql<{ id: AccountId; username: string }>`
       SELECT id, username FROM accounts WHERE NOT gone AND id IN (SELECT account FROM former_usernames
-        WHERE account = ANY(${int8s(posts.flatMap(({ mentions }) => mentions.map(({ id }) => id)))}))`,
+        WHERE account = ANY(${int8s(posts.flatMap(Groups.linkedPeople).map(({ id }) => id))}))`,
     (rows) => new Map(rows.map(({ id, username }) => [id, username]))
   )
 
 /** An import finds recipients by the names in a text, and an export has no former names. */
 const withCurrentNames = (post: Post, renamed: ReadonlyMap<AccountId, string>): Post => {
   const names = new Map(
-    post.mentions.flatMap(({ id, username }) => renamed.has(id) ? [[username.toLowerCase(), renamed.get(id)!]] : [])
+    Groups.linkedPeople(post).flatMap(({ id, username }) =>
+      renamed.has(id) ? [[username.toLowerCase(), renamed.get(id)!]] : []
+    )
   )
   if (names.size === 0) return post
   return { ...post, text: TextTokens.withNames(post.text, (name) => names.get(name.toLowerCase()) ?? name) }

@@ -4,7 +4,7 @@ import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
-import { isInAudience, isOpenToFollowers } from "../posts/AudienceSql.ts"
+import { isComment, isInAudience, isOnlyMe, isOpenToFollowers } from "../posts/AudienceSql.ts"
 import { surplusOf } from "../reactions/ReactionSql.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 import type { Limited } from "./ImportWrites.ts"
@@ -42,9 +42,11 @@ const silenced = (sql: SqlClient.SqlClient, kind: "favourite" | "reblog", likes:
 export const expect = (sql: SqlClient.SqlClient, kind: "favourite" | "reblog", acts: ReadonlyArray<Act>): Sql<void> =>
   Effect.asVoid(silenced(sql, kind, given(sql, acts)))
 
+const mayHaveFormerReaders = `${isOpenToFollowers("p")} OR ${isComment("p")} OR ${isOnlyMe("p")}`
+
 /**
- * Leaves out likes that were taken back, those of deleted posts, and those across a block. A post for followers may be
- * liked by somebody who no longer is one. A reaction for which its post has no room becomes a plain like.
+ * Leaves out likes that were taken back, those of deleted posts, and those across a block. A post may have the likes of
+ * former readers, unless it is a message or in a private group. A reaction for which its post has no room becomes a plain like.
  */
 export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>): Sql<Limited> =>
   Effect.map(
@@ -54,7 +56,7 @@ export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike
         WHERE id = ANY(${int8s(likes.map(({ post }) => post))}) AND deleted_at IS NULL
       ), wanted AS MATERIALIZED (
         SELECT i.* FROM ${given(sql, likes)} JOIN post p ON p.id = i.post
-        WHERE (${sql.literal(isOpenToFollowers("p"))} OR ${sql.literal(isInAudience("i.account", "p"))})
+        WHERE (${sql.literal(mayHaveFormerReaders)} OR ${sql.literal(isInAudience("i.account", "p"))})
           AND NOT ${sql.literal(blockedText("i.account", "i.author"))}
           AND NOT ${sql.literal(isUndone("like", "i.account", "i.post"))}
           AND NOT EXISTS (SELECT FROM remote_likes r WHERE r.account = i.account AND r.post_id = i.post OFFSET 0)

@@ -17,7 +17,7 @@ import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
-import { commentOn, isFollowersOnly, isOnlyMe, isOpen, stored } from "../posts/AudienceSql.ts"
+import { commentOn, isFollowersOnly, isOpen, stored } from "../posts/AudienceSql.ts"
 import * as HasReplies from "../posts/HasReplies.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
@@ -35,6 +35,7 @@ export interface EarlierPost {
   readonly parent: (Reference & { readonly found?: Parent | undefined }) | undefined
   /** Not a direct message. That of a comment is "only me", which it stays if its parent takes no comments. */
   readonly draft: PostDraft
+  /** It becomes a comment if its parent takes comments. */
   readonly isComment?: boolean
   /** The line names no visibility, so a reply is no wider than its parent. */
   readonly inheritsVisibility?: boolean
@@ -86,8 +87,11 @@ export const postsNamed = (sql: SqlClient.SqlClient, app: ImportingApp, external
       AND EXISTS ${byAccount(sql, app.id, "s.author")}`
 }
 
-/** The rule of domain/posts/Comments.ts for the row `p`. An export also has the comments on a root that became "only me". */
-const rootBelow = `CASE WHEN ${isOnlyMe("p")} OR ${
+/**
+ * The rule of domain/posts/Comments.ts for the row `p`. An export also has the comments on a root that became "only me".
+ * An orphan is no such root, or its author would read the answers to it.
+ */
+const rootBelow = `CASE WHEN p.parts -> 'onlyMe' = 'true' OR ${
   isFollowersOnly("p")
 } AND coalesce(p.reply_to_author, p.author) = p.author
   THEN p.id ELSE ${commentOn("p")} END`
@@ -135,7 +139,7 @@ const withAudience = (
 ): PostDraft => {
   const root = parent?.root ?? null
   const continuesOwn = parent?.author === author && parent.visibility === stored.followers
-  if (root !== null && (isComment === true || (inheritsVisibility === true && !continuesOwn))) {
+  if (root !== null && isComment === true && !(inheritsVisibility === true && continuesOwn)) {
     return withParts({ ...draft, visibility: Audience.storedWithMark }, { commentOn: root, onlyMe: null })
   }
   return inheritsVisibility === true
@@ -276,7 +280,7 @@ export const write = Effect.fnUntraced(function*(
     const number = visibilities.indexOf(placed.visibility)
     const own = parent?.author === author ? known.get({ ...post.parent!, author }) : undefined
     const replyToAuthor = continuedAnswer(own, number) ?? parent?.author ?? null
-    const root = Audience.isOnlyMe(Audience.of(placed))
+    const root = Parts.read(placed.parts).onlyMe === true
       ? id
       : Comments.rootBelow({ ...placed, author, id, replyToAuthor })
     known.add({ externalId, author, id, conversation: threadOf(parent), visibility: number, replyToAuthor, root })

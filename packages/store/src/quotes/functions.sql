@@ -43,16 +43,17 @@ CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
 CREATE FUNCTION notify_of_quotes(ids bigint[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
-  PERFORM quote_notify_each(:notification.quote, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)),
+  PERFORM quote_notify_each(:notification.quote, array_agg(p.author), array_agg(is_message(p.visibility, p.parts)),
     array_agg(o.author), array_agg(q.post_id))
   FROM quotes q
-  CROSS JOIN LATERAL (SELECT author, visibility, mentions FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
+  CROSS JOIN LATERAL (SELECT author, visibility, mentions, parts FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
   CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
   WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (is_open(p.visibility)
     OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = q.post_id OFFSET 0)
+    OR reads_comments_on(o.author, (p.parts ->> 'commentOn')::bigint)
     OR (is_followers_only(p.visibility)
       AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
-    AND NOT (is_message_or_in_private_group(p.visibility) AND has_left_chat(o.author,
+    AND NOT (is_message(p.visibility, p.parts) AND has_left_chat(o.author,
       ARRAY(SELECT p.author UNION SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(p.mentions) m ORDER BY 1)))
   HAVING count(*) > 0;
 END $$;

@@ -11,7 +11,7 @@ import { boundsOf } from "../db/Paging.ts"
 import { int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { isGroup } from "../groups/GroupSql.ts"
 import { tagUsages, type Usages } from "../hashtags/TagUsage.ts"
-import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
+import { groupOf, isOnlyMe, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
@@ -123,9 +123,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         AND (NOT ${query.excludeReplies} OR p.reply_to IS NULL OR p.reply_to_author = p.author)
         ${withMedia(query, "t.post_id")} ${onlyVisible(sql, query.shownTo, "t.post_id")}
       ${order("t.post_id", query)})`
-    const ofPerson = sql`t.author = ${author} AND ${
-      sql.literal((query.includePrivate ? isOpenToFollowers : isOpen)("t"))
-    }`
+    const mayBeAuthor = query.shownTo === undefined || query.shownTo.viewer === author
+    const withPrivate = mayBeAuthor ? `(${isOpenToFollowers("t")} OR ${isOnlyMe("p")})` : isOpenToFollowers("t")
+    const ofPerson = sql`t.author = ${author} AND ${sql.literal(query.includePrivate ? withPrivate : isOpen("t"))}`
     const ofGroup = sql`${sql.literal(groupOf("p"))} = ${author} AND p.deleted_at IS NULL
       AND ${sql.literal(query.includePrivate ? "true" : isOpen("t"))}`
     return Effect.flatMap(

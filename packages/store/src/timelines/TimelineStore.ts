@@ -184,9 +184,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ${sql.literal(query.excludeReplies ? "AND (p.reply_to IS NULL OR p.reply_to_author = p.author)" : "")}
       ${sql.literal(query.excludeReposts ? "AND p.repost_of IS NULL" : "")}
       ${sql.literal(query.onlyMedia === true ? "AND p.media IS NOT NULL" : "")} ${onlyVisible(sql, to, "p.id")}`
+    // Others would look up each of the author's "only me" posts, only to drop it.
+    const forFollower = to.viewer === author ? onProfile(true) : isOpenToFollowers("p")
     const own = (withPrivate: boolean) =>
       ofAuthor(sql, sql`${author}::bigint`, (isByAuthor) => sql`
-        SELECT p.id FROM posts p WHERE ${isByAuthor} AND ${sql.literal(onProfile(withPrivate))}
+        SELECT p.id FROM posts p WHERE ${isByAuthor} AND ${sql.literal(withPrivate ? forFollower : onProfile(false))}
           AND ${conditions} ${order}`)
     const mentioning = sql`
       SELECT p.id FROM private_mentions m JOIN posts p ON p.id = m.post_id

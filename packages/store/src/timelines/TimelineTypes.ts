@@ -44,7 +44,7 @@ export interface AuthorQuery extends PageQuery, WithShownTo {
   readonly excludeReplies: boolean
   readonly excludeReposts: boolean
   /**
-   * Whether to include followers-only posts; direct posts are never included. Ignored with `shownTo`: then the viewer's
+   * Whether to include followers-only and "only me" posts; messages are never included. Ignored with `shownTo`: then the viewer's
    * rights decide.
    */
   readonly includePrivate: boolean

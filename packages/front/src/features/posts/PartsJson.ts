@@ -36,7 +36,17 @@ const over = <D extends object>(defaults: D) => (blob: PartsBlob | undefined, ad
   return { ...defaults, ...Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as Shown }
 }
 
-export const ofStatus = over(statusDefaults)
+const overStatus = over(statusDefaults)
+
+/** A narrowed post keeps the part `feeds`, but is in none. */
+export const ofStatus = (
+  post: Pick<Post, "parts" | "visibility">,
+  addresses: Addresses
+): ReturnType<typeof overStatus> => ({
+  ...overStatus(post.parts, addresses),
+  ...post.visibility !== "public" && { feeds: undefined }
+})
+
 export const ofVersion = over({})
 export const ofScheduled = over({})
 

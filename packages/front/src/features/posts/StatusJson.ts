@@ -342,7 +342,7 @@ export const render = (
   const hasParts = repostOf === null && (post.parts !== undefined || liveCard !== undefined)
   const optional = hasParts
     ? {
-      ...PartsJson.ofStatus(post.parts, addresses),
+      ...PartsJson.ofStatus(post, addresses),
       ...PartsJson.ofAudience(post),
       ...group && { group: mentionEntity(addresses.publicUrl)(group) },
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }

@@ -1,7 +1,9 @@
 /** Comments, narrowing and limiting past posts, where the random stories of `groups/stories.slow.test.ts` do not look. */
 import { assert, it } from "@effect/vitest"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import * as PastLimitStore from "@rookery/store/posts/audience/PastLimitStore"
+import * as TimelineStore from "@rookery/store/timelines/TimelineStore"
 import { readLog } from "@rookery/testkit/caches/Caches"
 import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect, Stream } from "effect"
@@ -74,6 +76,65 @@ it.live("a comment is for the readers of its root, also if a restore makes that 
     yield* sql`UPDATE posts SET visibility = 0 WHERE id = ${BigInt(root.id)}`
     yield* eventually(Effect.andThen(readLog(client), readersOf(root)), (names) => names === "eva jo kim sam")
     assert.strictEqual(yield* readersOf(comment), "eva jo kim")
+  }))
+
+it.live("a comment's quote notifies a reader, and its readers can report it until ten minutes after its root is gone", () =>
+  withPeople(function*({ eva, jo, kim, sam, sql }) {
+    const [deleted, narrowed] = [yield* eva.post("One", { visibility: "private" }), yield* eva.post("Two")]
+    yield* eva.narrow(narrowed, "private")
+    const comments = yield* Effect.forEach([deleted, narrowed], ({ id }) => jo.post("Rude", { in_reply_to_id: id }))
+
+    for (const [person, count] of [[kim, 1], [sam, 0]]) {
+      yield* jo.post("Look", { in_reply_to_id: deleted.id, quoted_status_id: (yield* person.post("A heron")).id })
+      assert.lengthOf(
+        yield* sql`SELECT FROM notifications WHERE account = ${BigInt(person.id)} AND from_account = ${BigInt(jo.id)}
+        AND kind = ${numberOf("quote")}`,
+        count
+      )
+      assert.lengthOf(yield* person.ok("GET", "v1/notifications?types[]=quote"), count)
+    }
+
+    yield* eva.ok("DELETE", `v1/statuses/${deleted.id}`)
+    yield* eva.narrow(narrowed, "only_me")
+    const reports = Effect.forEach(
+      comments,
+      ({ id }) =>
+        Effect.forEach(
+          [eva, kim, sam],
+          (person) =>
+            Effect.map(
+              person.call("POST", "v1/reports", { account_id: jo.id, status_ids: [id] }),
+              ({ status }) => status
+            )
+        )
+    )
+    assert.deepStrictEqual(yield* reports, [[200, 200, 404], [200, 200, 404]])
+    yield* sql`UPDATE posts SET deleted_at = deleted_at - interval '11 minutes', parts = jsonb_set(parts, '{narrowed,at}', '1')
+      WHERE author = ${BigInt(eva.id)}`
+    assert.deepStrictEqual(yield* reports, [[404, 404, 404], [200, 404, 404]])
+  }))
+
+it.live("posts for only me are on my profile, also by hashtag, and cost followers no lookups", () =>
+  withPeople(function*({ eva, jo, sql }) {
+    const timelines = yield* TimelineStore.make
+    const query = { sinceId: 0n, minId: 0n, limit: 20, shownTo: { viewer: BigInt(jo.id), context: "profile" } }
+    const scans = Effect.map(
+      sql`SELECT sum(idx_scan + seq_scan)::int AS scans FROM pg_stat_xact_user_tables WHERE relname LIKE 'posts%'`,
+      ([row]) => row.scans
+    )
+    const lookups = sql.withTransaction(Effect.gen(function*() {
+      const before = yield* scans
+      assert.lengthOf(yield* timelines.authorPage(BigInt(eva.id), query), 1)
+      return (yield* scans) - before
+    }))
+    yield* eva.post("#diary", { visibility: "private" })
+    const few = yield* lookups
+    for (let n = 0; n < 15; n++) yield* eva.post("#diary", { visibility: "only_me" })
+    assert.isBelow(yield* lookups, few + 15)
+    for (const path of ["statuses", "statuses?tagged=diary"]) {
+      assert.lengthOf(yield* eva.ok("GET", `v1/accounts/${eva.id}/${path}`), 16)
+      assert.lengthOf(yield* jo.ok("GET", `v1/accounts/${eva.id}/${path}`), 1)
+    }
   }))
 
 it.live("a thread's statements do not grow with its comments", () => {

@@ -60,6 +60,8 @@ export interface DeletedPost {
   readonly id: PostId
   readonly author: AccountId
   readonly editedAt: Date | null
+  /** As stored. */
+  readonly visibility: number
   readonly deletedBy: string
   /** For a repost: its post, if that is deleted too. */
   readonly deletedOriginal: PostId | null
@@ -90,7 +92,9 @@ export const posts = (
         WHERE ${sql.literal(shownAction)} = ANY(${texts([...accountDeletions, "bring_back"])})
       ) l WHERE action = 'bring_back'
     ), deleted AS MATERIALIZED (
-      SELECT p.id, p.author, ${sql.literal(groupOf("p"))} AS group_id, p.repost_of, p.edited_at, p.deleted_at,
+      SELECT p.id, p.author, ${
+        sql.literal(groupOf("p"))
+      } AS group_id, p.repost_of, p.edited_at, p.visibility, p.deleted_at,
         CASE WHEN l.id IS NOT NULL THEN ${sql.literal(deleter)} END AS logged_deleter,
         l.id IS NOT NULL AND (${sql.literal(groupOf("p"))} IS NULL OR ${sql.literal(isByStaff)}) AS is_logged
       FROM posts p LEFT JOIN moderation_log l ON l.action = 'delete_post' AND l.post_id = p.id AND l.at = p.deleted_at
@@ -115,8 +119,8 @@ export const posts = (
         UNION ALL SELECT d.id, c.deleted_by FROM deleted d JOIN chosen c ON c.id = d.repost_of AND d.deleted_at >= c.deleted_at
       ) c ORDER BY id, deleted_by
     )
-    SELECT d.id, d.author, d.edited_at AS "editedAt", c.deleted_by AS "deletedBy", d.repost_of IS NOT NULL AS "isRepost",
-      CASE WHEN o.deleted_at IS NOT NULL THEN o.id END AS "deletedOriginal",
+    SELECT d.id, d.author, d.edited_at AS "editedAt", d.visibility, c.deleted_by AS "deletedBy",
+      d.repost_of IS NOT NULL AS "isRepost", CASE WHEN o.deleted_at IS NOT NULL THEN o.id END AS "deletedOriginal",
       CASE WHEN NOT ${isThere("d.author")} THEN 'the author is deleted'
         WHEN d.group_id IS NOT NULL AND NOT ${isThere("d.group_id")} THEN 'the group is deleted'
         WHEN ${sql.literal(isBlocked("d.group_id", "d.author"))} THEN 'the author is banned from the group'

@@ -1,14 +1,24 @@
 /** Changes the restored backup, which is a scratch copy, so that its rows can be copied as they are. */
 import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import * as Narrowing from "@rookery/domain/posts/Narrowing"
 import { Array, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { unpackAll } from "../../archive/EditArchived.ts"
 import { int2s, int8s, type Sql } from "../../db/Statement.ts"
 import { purposes } from "../../media/MediaRows.ts"
+import { narrow } from "../../posts/audience/Narrowing.ts"
 import { createReturning, rowsToReturn } from "./Copy.ts"
-import { type Plan, returning } from "./Plan.ts"
+import { type Plan, type Post, returning } from "./Plan.ts"
 
 const postsPerStep = 1_000
+
+/** Repeats what authors have narrowed since the backup, so that mentions, pins, links and quotes return as they were last. */
+const narrowAgain = Effect.fnUntraced(function*(backup: SqlClient.SqlClient, posts: ReadonlyArray<Post>) {
+  for (const alike of Map.groupBy(posts, ({ author, visibility }) => `${author} ${visibility}`).values()) {
+    const target = Narrowing.targetOf(alike[0]!.visibility)
+    if (target !== undefined) yield* narrow(backup, alike[0]!.author, alike.map(({ id }) => id), target, true)
+  }
+})
 
 /** The number of shards may have changed since the backup. */
 export const prepare = Effect.fnUntraced(
@@ -20,8 +30,10 @@ export const prepare = Effect.fnUntraced(
         int2s(accounts.map(shardOf))
       }) s (id, shard)
       WHERE a.id = s.id`
-    const posts = returning(plan.posts).map(({ id }) => id)
-    for (const ids of Array.chunksOf(posts, postsPerStep)) yield* unpackAll(backup, ids)
+    for (const posts of Array.chunksOf(returning(plan.posts), postsPerStep)) {
+      yield* unpackAll(backup, posts.map(({ id }) => id))
+      yield* narrowAgain(backup, posts)
+    }
   }
 )
 

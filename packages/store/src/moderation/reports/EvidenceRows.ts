@@ -1,12 +1,11 @@
 /** Writes and reads the kept content of reports. EvidenceSweep.ts erases it. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { graceMinutes } from "@rookery/domain/moderation/Reports"
 import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { byteas, int2s, int8s, operation, type Stored, texts } from "../../db/Statement.ts"
-import { hadReader } from "../../posts/audience/FormerReaders.ts"
-import { groupOf, isFollowersOnly, isOpen, readsRootOf } from "../../posts/AudienceSql.ts"
+import { existedLately, hadReader, hadRootReader } from "../../posts/audience/FormerReaders.ts"
+import { groupOf, isFollowersOnly, isOpen } from "../../posts/AudienceSql.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import { reportsWhere } from "./ReportRows.ts"
 import { type Evidence, type KeptEvidence, profileItem, type Report } from "./ReportTypes.ts"
@@ -74,14 +73,13 @@ export const make = (sql: SqlClient.SqlClient) => ({
   ): Stored<ReadonlyArray<Post>> => {
     const isForReader = reader === undefined ? sql`true` : sql`(${sql.literal(isOpen("p"))}
       OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${String(reader)}::text))
-      OR (SELECT ${sql.literal(`${readsRootOf("reader.id", "p")} OR ${hadReader("reader.id", "p")}`)}
+      OR (SELECT ${sql.literal(`${hadRootReader("reader.id", "p")} OR ${hadReader("reader.id", "p")}`)}
         FROM (SELECT ${reader}::bigint AS id) reader)
       OR EXISTS (SELECT FROM follows WHERE follower = ${reader} AND active
         AND followee = CASE WHEN ${sql.literal(isFollowersOnly("p"))} THEN p.author ELSE ${
           sql.literal(groupOf("p"))
         } END))`
-    const also = sql`AND p.author = ${author} AND ${isForReader}
-      AND (p.deleted_at IS NULL OR p.deleted_at > now() - ${graceMinutes}::int * interval '1 minute')`
+    const also = sql`AND p.author = ${author} AND ${isForReader} AND ${sql.literal(existedLately("p"))}`
     return operation("ReportStore.reportablePosts", postsOf(sql, ids as ReadonlyArray<PostId>, also))
   },
   /** Returns open reports of this datacenter without evidence: those of keyword rules and of earlier versions. */
