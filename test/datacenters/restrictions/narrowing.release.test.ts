@@ -1,5 +1,6 @@
 /** A narrowing takes effect in other cells while restrictions wait, and repair finds one that was lost. */
 import { assert, describe, it } from "@effect/vitest"
+import * as ScanStore from "@rookery/datacenters/gossip/ScanStore"
 import { Effect } from "effect"
 import { rows } from "../answers/Site.ts"
 import * as EventStream from "../EventStream.ts"
@@ -60,6 +61,8 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
       yield* narrow(lost, "private")
       yield* cells.settle
       yield* rows(west, `UPDATE posts SET visibility = 0, parts = NULL WHERE id = ${lost.id}`)
+      // Its upgrade starts a full scan.
+      yield* west.run(Effect.flatMap(ScanStore.make, (store) => store.noteLoss()))
       yield* Cells.holds(west, `(SELECT is_followers_only(visibility) FROM posts WHERE id = ${lost.id})`)
 
       yield* author.send("POST", "/x/audience/past", { visibility: "private" })

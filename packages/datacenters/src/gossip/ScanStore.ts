@@ -3,7 +3,7 @@ import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Moments from "@rookery/store/db/Moments"
 import { operations } from "@rookery/store/db/Statement"
 import * as PendingWork from "@rookery/store/PendingWork"
-import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
+import { allEverywhereSql, allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Option, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { gossipKinds } from "./GossipTypes.ts"
@@ -61,7 +61,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ),
     /**
      * Returns a text for each origin. It changes with a restore, a restart or failover of Postgres, `noteLoss`, a refused
-     * message, and an upgrade of this runner, of all processes here, or of the origin.
+     * message, and an upgrade of this runner, of all processes here, of the origin, or of the last datacenter.
      */
     lossMarks: () =>
       Effect.map(
@@ -70,7 +70,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             ${sql.literal(Moments.millisOf("restoredAt"))}, extract(epoch FROM pg_postmaster_start_time()),
             ${sql.literal(Moments.millisOf("changesLostAt"))}, (SELECT max(id) FROM gossip_refused),
             (SELECT max(migration_id) FROM rookery_migrations),
-            ${FeatureLevels.current}::int, (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels())
+            ${FeatureLevels.current}::int, (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels()),
+            ${sql.literal(allEverywhereSql("audiences"))}
           )::text AS loss_marks, (SELECT jsonb_object_agg(number, level) FROM datacenter_levels) AS levels`,
         ([row]) => (origin: number): string => `${row!.loss_marks} ${row!.levels?.[origin]}`
       ),

@@ -57,9 +57,16 @@ const textOf = Effect.fnUntraced(function*({ mentions, sensitive }: ReplicatedPo
 
 /** Makes the post here newer than every copy, so that the others drop the texts in their caches. */
 const supersede = (sql: SqlClient.SqlClient, { editedAt, id, version }: ReplicatedPost) =>
-  sql`UPDATE posts SET version = ${version + 1}, edited_at = ${
+  sql`UPDATE posts SET version = greatest(version, ${version}::int) + 1, edited_at = ${
     editedAt === 0 ? null : new Date(editedAt)
   } WHERE id = ${id}`
+
+/** The time of a copy may be rounded up to the next millisecond. */
+const lacksEdit = (sql: SqlClient.SqlClient, { editedAt, id }: ReplicatedPost) =>
+  Effect.map(
+    sql`SELECT FROM posts WHERE id = ${id} AND coalesce(millis_of(edited_at) + 1, 0) < ${BigInt(editedAt)}`,
+    (rows) => rows.length > 0
+  )
 
 /** Publishes a post again under its id, without pictures. Returns false if that is impossible. */
 const publishAgain = Effect.fnUntraced(
@@ -105,7 +112,8 @@ export const adoptPosts = Effect.fnUntraced(
       const target = Narrowing.targetOf(copy.visibility)
       const narrowed = target === undefined ? [] : yield* narrow(sql, copy.author, [copy.id], target, true)
       // If the narrowing accounts for the copy's version, nothing else has changed.
-      if (versions.get(copy.id)! + narrowed.length >= copy.version) return undefined
+      const isCaughtUp = versions.get(copy.id)! + narrowed.length >= copy.version
+      if (isCaughtUp && !(yield* lacksEdit(sql, copy))) return undefined
       if (content !== undefined) yield* editAgain(copy, content)
       yield* supersede(sql, copy)
       return content === undefined ? "editsLost" : "editsRecovered"

@@ -107,6 +107,7 @@ it.live(
     for (const [copy, version, outcomes] of [
       [{ version: 1 }, 2, []],
       [{ version: 2 }, 2, []],
+      [{ ...edited, version: 2 }, 4, ["editsRecovered"]],
       [edited, 4, ["editsRecovered"]]
     ]) {
       const { id } = yield* post(north, ann)

@@ -61,6 +61,7 @@ it.live("the marks of a loss change with each event that can lose changes, and o
       restore: markRestored,
       note: store.noteLoss(),
       refusal: GossipStore.use((gossip) => gossip.saveRefused("south", "unknown", new Uint8Array(1))),
+      "level of a third datacenter": FeatureLevelStore.use((levels) => levels.saveOther(2, 7)),
       "upgrade of the origin": FeatureLevelStore.use((levels) => levels.saveOther(1, 4)),
       "runner of an earlier release": sql`
         INSERT INTO machine_leases (machine, holder, expires_at) VALUES (19, 'earlier/1', ${
