@@ -44,9 +44,10 @@ it.live(`an edit through the previous release delivers neither a comment nor "on
       UNION ALL SELECT 'notification' FROM notifications WHERE object <> 0
       UNION ALL SELECT 'message' FROM conversation_posts
       UNION ALL SELECT 'conversation' FROM conversations WHERE last_post IS NOT NULL OR unread`
-    for (const [{ id }, version] of [[comment, 1], [onlyMe, 2]]) {
+    for (const [{ id }, version, part] of [[comment, 1, "commentOn"], [onlyMe, 2, "onlyMe"]]) {
       const { post } = yield* old("@rookery/store/posts/PostChanges").edit(sql, id, version, change)
-      assert.deepInclude(post, { text: change.text, mentions: [] })
+      assert.deepInclude(post, { text: change.text, visibility: "direct", mentions: [] })
+      assert.property((yield* sql`SELECT parts FROM posts WHERE id = ${id}`)[0].parts, part)
       assert.deepStrictEqual(yield* delivered, [])
     }
   })))
