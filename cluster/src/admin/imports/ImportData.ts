@@ -304,7 +304,9 @@ export const importData = Effect.fnUntraced(
       "people",
       counts.person,
       staging.people,
-      (batch) => writer.people(batch.map(personOf))
+      // Every cell copies each person. While the cells are busy with that, reserving the next names could time out.
+      (batch) =>
+        Effect.tap(writer.people(batch.map(personOf)), site?.awaitPeople(batch.map(({ id }) => id!)) ?? Effect.void)
     )
     if (site !== undefined) {
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))

@@ -264,7 +264,11 @@ export const make = Effect.fnUntraced(
         for (const cell of [own, ...others]) {
           const knows: Write<boolean, E> = cell === own
             ? store.hasProfiles(app.id, ids)
-            : Effect.map(send(cell, AppRequests.knows, ids), (all) => all.every(({ yes }) => yes))
+            : send(cell, AppRequests.knows, ids).pipe(
+              // A cell that is copying many people may be slow.
+              Effect.retry({ times: ids.length > 0 ? 3 : 0 }),
+              Effect.map((all) => all.every(({ yes }) => yes))
+            )
           if (yield* Effect.repeat(knows, { until: (yes) => yes, schedule: whileCopying })) continue
           const name = Topology.nameOf(topology, cell)
           return yield* refuse(`${name} has not received the app's people: see "rookery datacenters status"`)
