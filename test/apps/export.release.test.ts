@@ -230,7 +230,7 @@ const idsIn = (east: Deployment.Datacenter) =>
 
 /** By the app's id of each post. */
 const readersIn = Effect.fnUntraced(function*({ by, east }: Effect.Success<typeof setUp>) {
-  const wanted = Object.values(yield* idsIn(east)).map((id) => `id[]=${id}`).join("&")
+  const wanted = Object.values(yield* idsIn(east)).map((id) => `id[]=${String(id)}`).join("&")
   const readers = {}
   for (const name of people) {
     for (const { external_id } of yield* by(name, `statuses?${wanted}`, {}, "GET")) {

@@ -1,32 +1,56 @@
 /** Comments, "only me" and narrowed posts after a rollback, with the code of the previous release. */
-import { assert, it } from "@effect/vitest"
+import { assert, inject, it } from "@effect/vitest"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
 import * as Repair from "@rookery/datacenters/postgres/Repair"
-import { idMax } from "@rookery/domain/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { narrow } from "@rookery/store/posts/audience/Narrowing"
-import { Effect } from "effect"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { draft } from "@rookery/testkit/Drafts"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
-import { account, datacenter, follow, post } from "../../packages/datacenters/test/postgres/GossipFixture.ts"
 import { released } from "./MessageVersions.ts"
 import { previous } from "./Releases.ts"
 
 const old = released(previous.commit)
 
-const setUp = Effect.gen(function*() {
-  const cell = yield* datacenter(0)
-  const sql = yield* cell.run(SqlClient.SqlClient)
-  const [ann, bob] = yield* Effect.forEach(["ann", "bob", "stranger"], (name) => account(cell, name))
-  yield* follow(cell, bob, ann)
-  const [root, onlyMe] = [yield* post(cell, ann), yield* post(cell, ann)]
+const cells = ["east", "west"].map((name, i) => ({ name, machines: { first: 16 * i, last: 16 * i + 15 } }))
+
+const write = Effect.gen(function*() {
+  const [sql, accounts, posts] = yield* Effect.all([SqlClient.SqlClient, AccountStore, PostStore])
+  yield* GossipStore.enable(Datacenters.make(cells, "east"))
+  let sequence = 0
+  const newId = () => Snowflake.make(Date.now(), 1, sequence++)
+  const [ann, bob] = yield* Effect.forEach(
+    ["ann", "bob", "stranger"],
+    (username) => accounts.create({ id: newId(), shard: 1, username, email: null, passwordHash: null, admin: false })
+  )
+  yield* sql`
+    INSERT INTO follows (follower, follower_no, follower_shard, followee, followee_no, active)
+    VALUES (${bob.id}, ${bob.no}, 1, ${ann.id}, ${ann.no}, true)`
+  const post = Effect.fnUntraced(function*(more = {}) {
+    const id = newId()
+    const row = { id, author: ann.id, requestKey: `${id}`, claimMillis: 0, draft: draft("Hi", more) }
+    return (yield* posts.publish([row]))[0].post
+  })
+  const [root, onlyMe] = [yield* post(), yield* post()]
   yield* narrow(sql, ann.id, [root.id], "private", false)
   yield* narrow(sql, ann.id, [onlyMe.id], "only_me", false)
-  const comment = yield* post(cell, ann, {
+  const comment = yield* post({
     visibility: "direct",
     replyTo: root.id,
     parts: PartsBlob.ofJson({ commentOn: String(root.id) }),
     poll: { options: ["yes", "no"], multiple: false, hideTotals: false, seconds: 3_600 }
   })
   return { comment, onlyMe, sql }
+})
+
+const setUp = Effect.gen(function*() {
+  const url = yield* TestCluster.database(inject("postgresUrl"))
+  return yield* Effect.provideContext(write, yield* Layer.build(TestCluster.stores(url, "audiences")))
 })
 
 it.live(`an edit through the previous release delivers neither a comment nor "only me"`, () =>
@@ -56,7 +80,7 @@ it.live("repair has the digests of the previous release while another cell runs 
   Effect.scoped(Effect.gen(function*() {
     const { sql } = yield* setUp
     const differing = Effect.filter(["posts", "direct", "polls"], (kind) => {
-      const range = { kind, origin: 0, asker: 1, from: 1n, to: idMax, deletedAfter: 0 }
+      const range = { kind, origin: 0, asker: 1, from: 1n, to: Snowflake.idMax, deletedAfter: 0 }
       const digests = [Repair, old("@rookery/datacenters/postgres/Repair")].map(({ digest }) => digest(sql, range, 100))
       return Effect.map(Effect.all(digests), ([ours, theirs]) => ours.hash !== theirs.hash)
     })

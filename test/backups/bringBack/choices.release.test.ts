@@ -151,7 +151,7 @@ it(
       { visibility: 3, mentions: null }
     ])
     for (const table of ["post_mentions", "post_links", "pins"]) {
-      expect(await sql(`SELECT FROM ${table} WHERE post_id = ${note.id}`), table).toEqual([])
+      expect(await sql(`SELECT FROM ${table} WHERE post_id = ${note.id}`)).toEqual([])
     }
     await whileRunning(async () => {
       expect(await cat(`GET v1/statuses/${toast.id}`)).toMatchObject({

@@ -9,6 +9,7 @@ import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Post } from "@rookery/domain/posts/Post"
+import { Struct } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
@@ -42,10 +43,10 @@ const overStatus = over(statusDefaults)
 export const ofStatus = (
   post: Pick<Post, "parts" | "visibility">,
   addresses: Addresses
-): ReturnType<typeof overStatus> => ({
-  ...overStatus(post.parts, addresses),
-  ...post.visibility !== "public" && { feeds: undefined }
-})
+): ReturnType<typeof overStatus> => {
+  const fields = overStatus(post.parts, addresses)
+  return fields.feeds === undefined || post.visibility === "public" ? fields : Struct.omit(fields, ["feeds"])
+}
 
 export const ofVersion = over({})
 export const ofScheduled = over({})
