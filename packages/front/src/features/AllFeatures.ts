@@ -12,6 +12,7 @@ import * as AppAccess from "./apps/AppAccess.ts"
 import * as AppFeature from "./apps/AppFeature.ts"
 import * as ExternalIds from "./apps/ExternalIds.ts"
 import * as AppPostFeature from "./apps/posts/AppPostFeature.ts"
+import * as AudienceFeature from "./audience/AudienceFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
 import * as ClusterFeature from "./cluster/ClusterFeature.ts"
 import type { Community } from "./community/Community.ts"
@@ -131,6 +132,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* ActivityFeature.make(deps),
       yield* ActivityMailFeature.make(deps, mail.outlet),
       yield* AppFeature.make(deps),
+      yield* AudienceFeature.make(deps),
       yield* ClusterFeature.make(deps),
       yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),

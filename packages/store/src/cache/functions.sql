@@ -243,16 +243,16 @@ CREATE FUNCTION cached_notified_follow()
 RETURNS trigger LANGUAGE plpgsql SET enable_seqscan TO 'off' SET enable_sort TO 'off' AS $$
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
+  -- Newcomers follow many people before their first notification. For them, one lookup replaces six.
+  IF NOT EXISTS (SELECT FROM notifications WHERE account = NEW.follower) THEN RETURN NULL; END IF;
   IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
     SELECT FROM unnest(
       '{:notification.mention, :notification.update, :notification.status, :notification.poll, :notification.quote}'::smallint[]
     ) k, LATERAL (
-      SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
-    WHERE n.from_account = NEW.followee
-  ) OR EXISTS (
-    SELECT FROM unnest('{:notification.mention, :notification.quote}'::smallint[]) k, LATERAL (
-      SELECT object FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 100
-    ) n, post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL
+      SELECT from_account, object, row_number() OVER (ORDER BY object DESC ROWS UNBOUNDED PRECEDING) AS place
+      FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
+    WHERE n.from_account = NEW.followee OR CASE WHEN k IN (:notification.mention, :notification.quote) AND n.place <= 100
+      THEN EXISTS (SELECT FROM post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL OFFSET 0) END
   ) THEN
     PERFORM log_notified_among(ARRAY[NEW.follower]);
   END IF;

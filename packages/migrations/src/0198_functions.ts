@@ -99,16 +99,16 @@ END $function$`,
 AS $function$
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
+  -- Newcomers follow many people before their first notification. For them, one lookup replaces six.
+  IF NOT EXISTS (SELECT FROM notifications WHERE account = NEW.follower) THEN RETURN NULL; END IF;
   IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
     SELECT FROM unnest(
       '{4, 5, 6, 7, 11}'::smallint[]
     ) k, LATERAL (
-      SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
-    WHERE n.from_account = NEW.followee
-  ) OR EXISTS (
-    SELECT FROM unnest('{4, 11}'::smallint[]) k, LATERAL (
-      SELECT object FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 100
-    ) n, post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL
+      SELECT from_account, object, row_number() OVER (ORDER BY object DESC ROWS UNBOUNDED PRECEDING) AS place
+      FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
+    WHERE n.from_account = NEW.followee OR CASE WHEN k IN (4, 11) AND n.place <= 100
+      THEN EXISTS (SELECT FROM post_by_id(n.object) c WHERE c.parts -> 'commentOn' IS NOT NULL OFFSET 0) END
   ) THEN
     PERFORM log_notified_among(ARRAY[NEW.follower]);
   END IF;
