@@ -26,7 +26,7 @@ const masks: ReadonlyArray<readonly [RegExp, string]> = [
   [/media\/\w\w\//g, "media/ANY/"],
   [/\b\d-[\da-f]{16}\b/g, "KEY"],
   [/avatars\/default\/\w+/g, "avatars/default/ANY"],
-  [/\b(max_id|min_id|since_id|cursor|report|until|expires)=[\w.%-]+/g, "$1=ANY"],
+  [/\b(max_id|min_id|since_id|conversation_id|cursor|report|until|expires)=[\w.%-]+/g, "$1=ANY"],
   [/(?:\b\d\d?\.)?[\w-]{22,}/g, "SECRET"]
 ]
 
