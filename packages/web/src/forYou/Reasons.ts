@@ -8,9 +8,12 @@ import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { textsOf } from "../words/Areas.ts"
+import { reasons as postReasons } from "../words/en/community/reasons.ts"
 import { forYou } from "../words/en/forYou.ts"
 import type { Words } from "../words/Words.ts"
 import { type Reason, routesOf, timelineKey } from "./Queries.ts"
+
+const unknownReason = (words: Words): string => textsOf(words, "reasons", postReasons).whyUnknown
 
 export const sentenceOf = (words: Words, { account, action, hashtag, source }: Reason, post: Post): string => {
   const { reasons } = textsOf(words, "forYou", forYou)
@@ -21,7 +24,7 @@ export const sentenceOf = (words: Words, { account, action, hashtag, source }: R
   if (source === "followed_hashtag") return reasons.hashtag(hashtag!)
   if (source === "followees_engaged") return reasons[action!](nameOf({ ...account!, acct: account!.username }))
   // A later server may have more sources.
-  return reasons[source] ?? words.write.whyUnknown
+  return reasons[source] ?? unknownReason(words)
 }
 
 interface Context {
@@ -40,7 +43,7 @@ export const forYouItems = ({ api, post, queries, words }: Context): ReadonlyArr
   const explain = async (): Promise<void> => {
     const { score, sources } = await routes.explain.fetch(about)
     const parts = sources.map((one) => `${sentenceOf(words, one, post)} (${(one.weight * one.value).toFixed(2)})`)
-    say(score === null ? words.write.whyUnknown : [texts.score(score.toFixed(2)), ...parts].join(" · "))
+    say(score === null ? unknownReason(words) : [texts.score(score.toFixed(2)), ...parts].join(" · "))
   }
   const showLess = async (): Promise<void> => {
     await routes.showLess.create(about)

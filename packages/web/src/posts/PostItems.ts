@@ -133,7 +133,7 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
     const group = groupOf(post)
     const isHereForGroup = group !== undefined && entry === post && (kind === "home" || kind === "group")
     if (isHereForGroup) return void say(words.group.why(`@${group.acct}`))
-    findReason({ api, kind, entry, match, words: words.write }).then(
+    findReason({ api, kind, entry, match, words }).then(
       say,
       (error: unknown) => say(explainFailure(error, words))
     )

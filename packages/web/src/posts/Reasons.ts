@@ -2,6 +2,9 @@
 import type { Api, Post } from "../api/Api.ts"
 import type { TimelineName } from "../api/Queries.ts"
 import type { Match } from "../navigation/Page.ts"
+import { textsOf } from "../words/Areas.ts"
+import type { AreaTexts } from "../words/en.ts"
+import { reasons as english } from "../words/en/community/reasons.ts"
 import type { Words } from "../words/Words.ts"
 import { nameOf } from "./Addresses.ts"
 
@@ -13,10 +16,12 @@ interface Question {
   readonly entry: Post
   /** The route of the page with the post. */
   readonly match: Match | undefined
-  readonly words: Words["write"]
+  readonly words: Words
 }
 
-const homeReason = async ({ api, entry: { account, id, reblog }, words }: Question): Promise<string> => {
+type Texts = AreaTexts["reasons"]
+
+const homeReason = async ({ api, entry: { account, id, reblog } }: Question, words: Texts): Promise<string> => {
   const { feed, hashtag, reason } = await api.x.timelines.home.explain.fetch({ statusId: id })
   switch (reason) {
     case "own":
@@ -37,7 +42,7 @@ const homeReason = async ({ api, entry: { account, id, reblog }, words }: Questi
  * All other reasons, by the kind of the timeline or the name of the route. The first parameter of the route is a name
  * or a hashtag.
  */
-const reasons: Readonly<Record<string, (words: Words["write"], entry: Post, parameter: string) => string>> = {
+const reasons: Readonly<Record<string, (words: Texts, entry: Post, parameter: string) => string>> = {
   post: (words) => words.whyThread,
   profile: (words, _, name) => words.whyProfile(name),
   tag: (words, _, tag) => words.whyTagPage(tag),
@@ -52,8 +57,9 @@ const reasons: Readonly<Record<string, (words: Words["write"], entry: Post, para
 
 /** Returns one sentence for the reader. */
 export const findReason = async (question: Question): Promise<string> => {
-  const { entry, kind, match, words } = question
-  if (kind === "home") return homeReason(question)
+  const { entry, kind, match } = question
+  const words = textsOf(question.words, "reasons", english)
+  if (kind === "home") return homeReason(question, words)
   return (reasons[kind ?? ""] ?? reasons[match?.route.name ?? ""])?.(
     words,
     entry,

@@ -5,6 +5,7 @@ import { audience } from "./ar/community/audience.ts"
 import { drafts } from "./ar/community/drafts.ts"
 import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
+import { reasons } from "./ar/community/reasons.ts"
 import { refusals } from "./ar/community/refusals.ts"
 import { replies } from "./ar/community/replies.ts"
 import { server } from "./ar/community/server.ts"
@@ -477,25 +478,6 @@ export const ar: Required<Words> = {
     copied: "تم نسخ الرابط",
     why: "لماذا يظهر لي هذا؟",
 
-    // Why a post is shown
-    whyOwn: "هذا منشورك.",
-    whyFollow: (name) => `${isolated(name)} ضمن متابعاتك.`,
-    whyRepost: (name) => `إعادة نشر من ${isolated(name)}، ضمن متابعاتك.`,
-    whyOwnRepost: "أعدت نشره.",
-    whyFeed: (name) => `الخلاصة ${isolated(name)} ضمن متابعاتك.`,
-    whyTag: (tag) => `الوسم ${isolated(`#${tag}`)} ضمن متابعاتك.`,
-    whyTagPage: (tag) => `يحمل الوسم ${isolated(`#${tag}`)}.`,
-    whyList: (name) => `${isolated(name)} ضمن هذه القائمة.`,
-    whyPublic: "تعرض هذه الصفحة أحدث المنشورات العامة من الجميع.",
-    whyPopular: "يتحدث عنه كثيرون الآن.",
-    whyCommunity: "رائج بين أشخاص متابعاتهم قريبة من متابعاتك.",
-    whySearch: "يطابق بحثك.",
-    whyBookmark: "ضمن علاماتك المرجعية.",
-    whyLike: "ضمن إعجاباتك.",
-    whyProfile: (name) => `فتحت الملف الشخصي: ${isolated(name)}.`,
-    whyThread: "ينتمي إلى المحادثة التي فتحتها.",
-    whyUnknown: "موجود في الصفحة التي فتحتها.",
-
     // Earlier versions
     edits: "النسخ السابقة",
     fileRemoved: "كان في هذه النسخة ملف أُزيل لاحقًا.",
@@ -535,6 +517,7 @@ export const ar: Required<Words> = {
     quotes,
     audience,
     drafts,
+    reasons,
     replies,
     reports,
     sanctions,

@@ -8,6 +8,7 @@ import { audience } from "./de/community/audience.ts"
 import { drafts } from "./de/community/drafts.ts"
 import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
+import { reasons } from "./de/community/reasons.ts"
 import { refusals } from "./de/community/refusals.ts"
 import { replies } from "./de/community/replies.ts"
 import { server } from "./de/community/server.ts"
@@ -367,25 +368,6 @@ export const de: Required<Words> = {
     copied: "Link kopiert",
     why: "Warum sehe ich das?",
 
-    // Why a post is shown
-    whyOwn: "Du hast es geschrieben.",
-    whyFollow: (name: string) => `Du folgst ${name}.`,
-    whyRepost: (name: string) => `Du folgst ${name}, und ${name} hat es geteilt.`,
-    whyOwnRepost: "Du hast es geteilt.",
-    whyFeed: (name: string) => `Du folgst dem Feed „${name}“.`,
-    whyTag: (tag: string) => `Du folgst dem Hashtag #${tag}.`,
-    whyTagPage: (tag: string) => `Es hat den Hashtag #${tag}.`,
-    whyList: (name: string) => `${name} ist in dieser Liste.`,
-    whyPublic: "Diese Seite zeigt die neuesten öffentlichen Beiträge von allen.",
-    whyPopular: "Viele sprechen gerade darüber.",
-    whyCommunity: "Er ist bei Leuten beliebt, die ähnlichen Personen folgen wie du.",
-    whySearch: "Es passt zu deiner Suche.",
-    whyBookmark: "Du hast ein Lesezeichen gesetzt.",
-    whyLike: "Es gefällt dir.",
-    whyProfile: (name: string) => `Du hast das Profil von ${name} geöffnet.`,
-    whyThread: "Es gehört zu der Unterhaltung, die du geöffnet hast.",
-    whyUnknown: "Es steht auf der Seite, die du geöffnet hast.",
-
     // Earlier versions
     edits: "Versionen",
     fileRemoved: "Diese Version hatte eine Datei, die später entfernt wurde.",
@@ -425,6 +407,7 @@ export const de: Required<Words> = {
     quotes,
     audience,
     drafts,
+    reasons,
     replies,
     reports,
     sanctions,

@@ -5,6 +5,7 @@ import type { audience } from "./en/community/audience.ts"
 import type { drafts } from "./en/community/drafts.ts"
 import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
+import type { reasons } from "./en/community/reasons.ts"
 import { refusals } from "./en/community/refusals.ts"
 import type { replies } from "./en/community/replies.ts"
 import type { server } from "./en/community/server.ts"
@@ -355,25 +356,6 @@ export const en = {
     copied: "Link copied",
     why: "Why am I seeing this?",
 
-    // Why a post is shown
-    whyOwn: "You wrote it.",
-    whyFollow: (name: string) => `You follow ${name}.`,
-    whyRepost: (name: string) => `You follow ${name}, who reposted it.`,
-    whyOwnRepost: "You reposted it.",
-    whyFeed: (name: string) => `You follow the feed “${name}”.`,
-    whyTag: (tag: string) => `You follow the hashtag #${tag}.`,
-    whyTagPage: (tag: string) => `It has the hashtag #${tag}.`,
-    whyList: (name: string) => `${name} is on this list.`,
-    whyPublic: "This page shows the newest public posts from everyone.",
-    whyPopular: "Lots of people are talking about it right now.",
-    whyCommunity: "It’s popular with people close to those you follow.",
-    whySearch: "It matches your search.",
-    whyBookmark: "You bookmarked it.",
-    whyLike: "You liked it.",
-    whyProfile: (name: string) => `You’re viewing ${name}’s profile.`,
-    whyThread: "It’s part of the conversation you opened.",
-    whyUnknown: "It’s on the page you opened.",
-
     // Earlier versions
     edits: "Edit history",
     fileRemoved: "This version had a file that was removed later.",
@@ -416,6 +398,7 @@ export type AreaTexts = WordsOf<{
   quotes: typeof quotes
   audience: typeof audience
   drafts: typeof drafts
+  reasons: typeof reasons
   replies: typeof replies
   reports: typeof reports
   sanctions: typeof sanctions

@@ -10,6 +10,7 @@ import { audience } from "./es/community/audience.ts"
 import { drafts } from "./es/community/drafts.ts"
 import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
+import { reasons } from "./es/community/reasons.ts"
 import { refusals } from "./es/community/refusals.ts"
 import { replies } from "./es/community/replies.ts"
 import { server } from "./es/community/server.ts"
@@ -366,25 +367,6 @@ export const es: Required<Words> = {
     copied: "Enlace copiado",
     why: "¿Por qué veo esto?",
 
-    // Why a post is shown
-    whyOwn: "Lo escribiste tú.",
-    whyFollow: (name: string) => `Sigues a ${name}.`,
-    whyRepost: (name: string) => `Sigues a ${name}, que lo republicó.`,
-    whyOwnRepost: "Lo republicaste tú.",
-    whyFeed: (name: string) => `Sigues el canal «${name}».`,
-    whyTag: (tag: string) => `Sigues el hashtag #${tag}.`,
-    whyTagPage: (tag: string) => `Tiene el hashtag #${tag}.`,
-    whyList: (name: string) => `${name} está en esta lista.`,
-    whyPublic: "Esta página muestra las publicaciones públicas más recientes de todo el mundo.",
-    whyPopular: "Mucha gente habla de ello ahora.",
-    whyCommunity: "Es popular entre personas que siguen a gente cercana a ti.",
-    whySearch: "Coincide con tu búsqueda.",
-    whyBookmark: "Lo añadiste a marcadores.",
-    whyLike: "Te gusta.",
-    whyProfile: (name: string) => `Abriste el perfil de ${name}.`,
-    whyThread: "Es parte de la conversación que abriste.",
-    whyUnknown: "Está en la página que abriste.",
-
     // Earlier versions
     edits: "Versiones",
     fileRemoved: "Esta versión tenía un archivo que se quitó después.",
@@ -424,6 +406,7 @@ export const es: Required<Words> = {
     quotes,
     audience,
     drafts,
+    reasons,
     replies,
     reports,
     sanctions,

@@ -7,6 +7,7 @@ import { audience } from "./ja/community/audience.ts"
 import { drafts } from "./ja/community/drafts.ts"
 import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
+import { reasons } from "./ja/community/reasons.ts"
 import { refusals } from "./ja/community/refusals.ts"
 import { replies } from "./ja/community/replies.ts"
 import { server } from "./ja/community/server.ts"
@@ -357,25 +358,6 @@ export const ja: Required<Words> = {
     copied: "リンクをコピーしました",
     why: "表示されている理由",
 
-    // Why a post is shown
-    whyOwn: "自分の投稿です。",
-    whyFollow: (name) => `${name}をフォローしています。`,
-    whyRepost: (name) => `フォロー中の${name}がリポストしました。`,
-    whyOwnRepost: "自分でリポストしました。",
-    whyFeed: (name) => `フィード「${name}」をフォローしています。`,
-    whyTag: (tag) => `ハッシュタグ #${tag} をフォローしています。`,
-    whyTagPage: (tag) => `ハッシュタグ #${tag} が付いています。`,
-    whyList: (name) => `${name}はこのリストに入っています。`,
-    whyPublic: "このページには、全員の新しい公開投稿が表示されます。",
-    whyPopular: "いま多くの人が話題にしています。",
-    whyCommunity: "フォローのつながりが近い人たちの間で人気です。",
-    whySearch: "検索に一致しています。",
-    whyBookmark: "ブックマークしています。",
-    whyLike: "いいねしています。",
-    whyProfile: (name) => `${name}のプロフィールを開いています。`,
-    whyThread: "開いている会話の投稿です。",
-    whyUnknown: "開いているページの投稿です。",
-
     // Earlier versions
     edits: "編集履歴",
     fileRemoved: "この版には、後で削除されたファイルがありました。",
@@ -415,6 +397,7 @@ export const ja: Required<Words> = {
     quotes,
     audience,
     drafts,
+    reasons,
     replies,
     reports,
     sanctions,

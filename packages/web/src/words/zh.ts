@@ -7,6 +7,7 @@ import { audience } from "./zh/community/audience.ts"
 import { drafts } from "./zh/community/drafts.ts"
 import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
+import { reasons } from "./zh/community/reasons.ts"
 import { refusals } from "./zh/community/refusals.ts"
 import { replies } from "./zh/community/replies.ts"
 import { server } from "./zh/community/server.ts"
@@ -355,25 +356,6 @@ export const zh: Required<Words> = {
     copied: "链接已复制",
     why: "为什么会看到这条？",
 
-    // Why a post is shown
-    whyOwn: "这是你发的。",
-    whyFollow: (name) => `你关注了 ${name}。`,
-    whyRepost: (name) => `你关注的 ${name} 转发了它。`,
-    whyOwnRepost: "你转发了它。",
-    whyFeed: (name) => `你关注了信息流“${name}”。`,
-    whyTag: (tag) => `你关注了话题 #${tag}。`,
-    whyTagPage: (tag) => `它带有话题 #${tag}。`,
-    whyList: (name) => `${name} 在这个列表中。`,
-    whyPublic: "此页面显示所有人最新的公开帖子。",
-    whyPopular: "很多人正在讨论它。",
-    whyCommunity: "它在与你的关注圈相近的人中很受欢迎。",
-    whySearch: "它符合你的搜索。",
-    whyBookmark: "你收藏了它。",
-    whyLike: "你赞了它。",
-    whyProfile: (name) => `你正在查看 ${name} 的个人主页。`,
-    whyThread: "它属于你打开的对话。",
-    whyUnknown: "它在你打开的页面上。",
-
     // Earlier versions
     edits: "编辑记录",
     fileRemoved: "此版本曾附有文件，后来已被移除。",
@@ -413,6 +395,7 @@ export const zh: Required<Words> = {
     quotes,
     audience,
     drafts,
+    reasons,
     replies,
     reports,
     sanctions,
