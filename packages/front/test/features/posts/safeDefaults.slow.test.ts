@@ -96,6 +96,7 @@ it.live("an imported reply without a visibility is no wider than its parent", ()
       at: Date.now() - 3_600_000 + externalId.charCodeAt(0),
       parent: parent && { externalId: parent, author: null },
       inheritsVisibility: visibility === undefined,
+      isComment: visibility === undefined,
       draft: {
         text: "Old",
         spoiler: "",

@@ -67,7 +67,9 @@ it.live("a limited account reaches only its followers, and a mark as sensitive c
         assert.strictEqual(JSON.parse((yield* Streams.events(stream, "update", 1))[0]!.payload).id, after.id)
       }
       const mentions = (of: Someone) => get(of, "v1/notifications?types[]=mention")
-      assert.deepStrictEqual([(yield* mentions(ann)).length, (yield* mentions(fan)).length], [0, 1])
+      // His reply has notified Ann before he was limited.
+      assert.deepStrictEqual(ids((yield* mentions(ann)).map(({ status }) => status)), [reply.id])
+      assert.lengthOf(yield* mentions(fan), 1)
       assert.deepStrictEqual(
         ids((yield* get(ann, "v1/notifications/requests")).map((one: { account: Someone }) => one.account)),
         [
