@@ -33,13 +33,18 @@ it.live(
         assert.include((yield* addFilter(["b"])).body.error, "characters in all keywords (maximum is 10000)")
 
         const sql = yield* SqlClient.SqlClient
-        yield* sql`
-        WITH made AS (
-          INSERT INTO accounts (id, shard, username, username_key)
-          SELECT n, 1, 'u' || n, 'u' || n FROM generate_series(1, 10000) n RETURNING id, no
-        )
-        INSERT INTO blocks (account, target, account_no, target_no)
-        SELECT a.id, m.id, a.no, m.no FROM accounts a, made m WHERE a.username = 'ann'`
+        // In parts, since one statement can reach its time limit on a busy machine.
+        for (let from = 0; from < 10_000; from += 1_000) {
+          yield* sql`
+            WITH made AS (
+              INSERT INTO accounts (id, shard, username, username_key)
+              SELECT n, 1, 'u' || n, 'u' || n FROM generate_series(${from + 1}::int, ${
+                from + 1_000
+              }::int) n RETURNING id, no
+            )
+            INSERT INTO blocks (account, target, account_no, target_no)
+            SELECT a.id, m.id, a.no, m.no FROM accounts a, made m WHERE a.username = 'ann'`
+        }
         const refused = yield* client.call("POST", `/api/v1/accounts/${bob.id}/block`, { token: ann.token })
         assert.deepStrictEqual([refused.status, refused.body.error.includes("10000")], [422, true])
       })
