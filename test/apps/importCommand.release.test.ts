@@ -119,7 +119,7 @@ it.live("the erased posts of an account do not return when its id is used again"
       assert.include(yield* run(1, "erasure", "check", "ext:0:soup:1"), "If its author is deleted")
       assert.lengthOf(yield* sql`SELECT FROM app_accounts WHERE account IS NULL AND external_id IS NULL`, 1)
       yield* sql`UPDATE app_accounts SET deleted_account = NULL`
-      assert.include(yield* run(1, "erasure", "check", "ext:0"), "was deleted before version 0.12")
+      assert.include(yield* run(1, "erasure", "check", "ext:0"), "every datacenter ran version 0.12")
 
       // The app's id gets another account, as `POST /api/x/app/accounts` would give it.
       yield* sql`
