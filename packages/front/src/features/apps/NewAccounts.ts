@@ -94,7 +94,7 @@ export const make = (deps: Needs): { readonly exactly: Create; readonly withAnyN
   /** Returns undefined if somebody else has the name. */
   const attempt = Effect.fnUntraced(
     function*(app: App, externalId: string, username: string, displayName: string, custom?: string) {
-      const id = yield* Effect.mapError(deps.ids.mintAccount, () => unavailable())
+      const id = yield* Cells.ownAccountId(deps)
       const created = yield* makeAccount(deps, {
         id,
         shard: deps.directory.shardOf(String(id)),

@@ -9,7 +9,7 @@ import type { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect, Schema, Struct } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type Detail, forbidden, unavailable, withCode } from "../../http/Errors.ts"
+import { type Detail, forbidden, withCode } from "../../http/Errors.ts"
 import { optionalText, refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -32,6 +32,7 @@ import type { MediaUpload } from "../media/MediaUpload.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
 import { anyAccount, viewerOf } from "../RouteSteps.ts"
+import * as Cells from "../signUp/Cells.ts"
 import { makeAccount, usernameMax, usernameProblem } from "../signUp/SignUpRoutes.ts"
 import * as GroupAccess from "./GroupAccess.ts"
 import * as GroupJson from "./GroupJson.ts"
@@ -131,7 +132,7 @@ const create = (deps: Needs) => {
       const change = yield* changeOf(deps, input)
       const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change
       const { discoverable = joining !== "invitation", posting = "members" } = change
-      const id = yield* Effect.mapError(deps.ids.mintAccount, () => unavailable())
+      const id = yield* Cells.ownAccountId(deps)
       const made = yield* makeAccount(deps, {
         id,
         shard: deps.directory.shardOf(String(id)),
