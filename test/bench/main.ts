@@ -30,6 +30,7 @@ import { memory } from "./memory/Memory.ts"
 import { million } from "./million/Million.ts"
 import { clientChild, runClientChild } from "./neighbours/Client.ts"
 import { neighbours } from "./neighbours/Neighbours.ts"
+import { pastPosts } from "./neighbours/PastPosts.ts"
 import { notify } from "./notify/Notify.ts"
 import { peak } from "./peak/Peak.ts"
 import { pictureChild, pictures, runPictureChild } from "./pictures/Pictures.ts"
@@ -69,6 +70,7 @@ const single: ReadonlyArray<Bench> = [
   gossip,
   archive,
   neighbours,
+  pastPosts,
   video,
   pictures,
   surge,

@@ -39,26 +39,28 @@ const postsOf = (postgresUrl: string, author: bigint) =>
  * Prepares the database. The reader and the abuser have few followers and do not follow each other, so they share only
  * the server.
  */
-export const prepare = Effect.fnUntraced(function*({ seed }: BenchOptions, checkout?: string) {
-  const postgres = yield* Embedded.postgresFor(checkout)
-  const graph = GraphGenerator.socialGraph({ accounts, followsMin, followsMax, seed })
-  const reader = accounts - 1
-  const followed = new Set(graph.followees.subarray(graph.starts[reader], graph.starts[reader + 1]))
-  let abuser = reader - 1
-  while (followed.has(abuser)) abuser--
-  const loaded = yield* loadGraph(postgres.url, graph, {
-    postsPerAccount: (i) => i === abuser ? postsToDelete : history,
-    token: tokenOf,
-    seed
-  })
-  const personAt = (i: number): Person => ({ accountId: String(loaded.ids[i]), token: tokenOf(i) })
-  const others = Array.from({ length: accounts }, (_, i) => i).filter((i) => i !== abuser && i !== reader)
-  const people = [reader, ...others]
-  return {
-    postgres,
-    people: people.map(personAt),
-    names: people.map(usernameOf),
-    abuser: { ...personAt(abuser), name: usernameOf(abuser) },
-    posts: yield* postsOf(postgres.url, loaded.ids[abuser]!)
-  } satisfies TestData
-})
+export const prepare = Effect.fnUntraced(
+  function*({ seed }: BenchOptions, checkout?: string, abuserPosts = postsToDelete) {
+    const postgres = yield* Embedded.postgresFor(checkout)
+    const graph = GraphGenerator.socialGraph({ accounts, followsMin, followsMax, seed })
+    const reader = accounts - 1
+    const followed = new Set(graph.followees.subarray(graph.starts[reader], graph.starts[reader + 1]))
+    let abuser = reader - 1
+    while (followed.has(abuser)) abuser--
+    const loaded = yield* loadGraph(postgres.url, graph, {
+      postsPerAccount: (i) => i === abuser ? abuserPosts : history,
+      token: tokenOf,
+      seed
+    })
+    const personAt = (i: number): Person => ({ accountId: String(loaded.ids[i]), token: tokenOf(i) })
+    const others = Array.from({ length: accounts }, (_, i) => i).filter((i) => i !== abuser && i !== reader)
+    const people = [reader, ...others]
+    return {
+      postgres,
+      people: people.map(personAt),
+      names: people.map(usernameOf),
+      abuser: { ...personAt(abuser), name: usernameOf(abuser) },
+      posts: yield* postsOf(postgres.url, loaded.ids[abuser]!)
+    } satisfies TestData
+  }
+)

@@ -7,24 +7,17 @@ import { ensureServers } from "@rookery/cluster/servers/Debian"
 import type { Clips } from "@rookery/testkit/Clips"
 import { Effect } from "effect"
 import { mkdir, stat } from "node:fs/promises"
-import { Agent } from "node:http"
 import { join } from "node:path"
-import { setTimeout as wait } from "node:timers/promises"
 import { makeClips } from "../../video/MakeClips.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, type Report, whole } from "../harness/Bench.ts"
 import * as ChildTask from "../harness/ChildTask.ts"
-import * as Histogram from "../harness/Histogram.ts"
-import { readOne } from "../neighbours/Reader.ts"
+import { readBeside, readEveryMillis, summaryOf } from "../neighbours/ReadBeside.ts"
 import * as Server from "../neighbours/Server.ts"
 import * as TestData from "../neighbours/TestData.ts"
-import { withPeakMemory } from "../neighbours/Watch.ts"
 import { uploadChild, type UploadPlan, type UploadResult } from "./Uploader.ts"
 
 const MB = 2 ** 20
-const readEveryMillis = 20
-/** A read that fails counts as this long. */
-const longestMillis = 10_000
 
 /** Noise at 100 Mbit/s, in 720p. It is turned, so the server must encode it again. */
 const makeVideo = Effect.fnUntraced(function*(clips: Clips, megabytes: number) {
@@ -36,37 +29,6 @@ const makeVideo = Effect.fnUntraced(function*(clips: Clips, megabytes: number) {
   )
   return join(clips.folder, "large.mov")
 })
-
-/**
- * Reads home at fixed times until `other` ends. Returns when each read was due and how long it took, in milliseconds.
- */
-const readBeside = Effect.fnUntraced(function*<A, E>(server: Server.Server, token: string, other: Effect.Effect<A, E>) {
-  const agent = new Agent({ keepAlive: true })
-  const reads: Array<Promise<{ readonly at: number; readonly millis: number }>> = []
-  const start = performance.now()
-  const reading = Effect.promise(async (signal) => {
-    for (let at = 0; !signal.aborted; at += readEveryMillis) {
-      const since = Math.min(performance.now(), start + at + readEveryMillis)
-      reads.push(
-        readOne({ port: server.port, token }, agent, AbortSignal.timeout(longestMillis))
-          .then(() => ({ at, millis: performance.now() - since }), () => ({ at, millis: longestMillis }))
-      )
-      await wait(Math.max(0, start + at + readEveryMillis - performance.now()))
-    }
-  })
-  const beside = Effect.raceFirst(other, Effect.andThen(reading, Effect.never))
-  const { bytes, result } = yield* withPeakMemory(server.pid, 6_144 * MB, beside)
-  const all = yield* Effect.promise(() => Promise.all(reads))
-  agent.destroy()
-  return { bytes, result, reads: all }
-})
-
-const summaryOf = (reads: ReadonlyArray<{ readonly millis: number }>) => {
-  const histogram = Histogram.make()
-  for (const { millis } of reads) Histogram.record(histogram, millis)
-  const failed = reads.filter(({ millis }) => millis >= longestMillis).length
-  return { ...Histogram.summary(histogram), reads: reads.length, failed }
-}
 
 const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const [count, megabytes] = [whole(options, "count", 10), whole(options, "megabytes", 99)]
