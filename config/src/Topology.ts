@@ -4,6 +4,7 @@
  * same file; only the addresses may differ. Secrets are in another file (`LinkCredentials.ts`).
  */
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { processMachinesMax } from "@rookery/domain/ids/IdGenerator"
 import { machineMax } from "@rookery/domain/ids/Snowflake"
 import { Effect, Schema } from "effect"
 import { readFile } from "node:fs/promises"
@@ -47,6 +48,12 @@ export const Datacenter = Schema.Struct({
   machines: Schema.Struct({ first: Machine, last: Machine }),
   /** Machine ids that it has used and given up. The ids that they made until that time stay its own. */
   formerMachines: Schema.optionalKey(Schema.Struct({ first: Machine, last: Machine, until: Time })),
+  /** For a cell that `datacenters split` has made: the cell that it was a copy of, and the machine ids that it took over. */
+  splitFrom: Schema.optionalKey(Schema.Struct({
+    name: Name,
+    machines: Schema.Array(Schema.Struct({ first: Machine, last: Machine }))
+      .check(Schema.isMinLength(1), Schema.isMaxLength(machineMax))
+  })),
   /**
    * Its NATS server, or several. Its own processes connect to `url`; the NATS servers of other datacenters connect to
    * `leafUrl` as leaf nodes.
@@ -111,6 +118,26 @@ const formerConflict = ({ datacenters }: Topology): string | undefined => {
   return undefined
 }
 
+const splitConflict = ({ datacenters }: Topology): string | undefined => {
+  const owners = new Array<string | undefined>(machineMax + 1)
+  for (const [i, { machines, name, site, splitFrom }] of datacenters.entries()) {
+    owners.fill(name, machines.first, machines.last + 1)
+    if (splitFrom === undefined) continue
+    const origin = datacenters.slice(0, i).find((one) => one.name === splitFrom.name)
+    if (site === undefined || origin?.site !== site) return `${name} must be split from an earlier cell of its site`
+    if (machines.last - machines.first >= processMachinesMax) {
+      return `${name} comes from a split, so its "machines" can have at most ${processMachinesMax} numbers`
+    }
+    for (const { first, last } of splitFrom.machines) {
+      if (first > last || Array.from(owners.slice(first, last + 1)).some((owner) => owner !== origin.name)) {
+        return `${name} cannot take over the machines ${first} to ${last}, since ${origin.name} does not have them`
+      }
+      owners.fill(name, first, last + 1)
+    }
+  }
+  return undefined
+}
+
 const slotConflict = ({ datacenters }: Topology): string | undefined => {
   const given = datacenters.map(({ slots }) => slots)
   const without = datacenters.find(({ slots }) => slots === undefined)
@@ -134,7 +161,7 @@ const addressConflict = ({ datacenters }: Topology): string | undefined => {
 
 /** Checks the datacenters against each other. Returns what is wrong, or undefined. */
 export const conflict = (topology: Topology): string | undefined =>
-  machineConflict(topology) ?? formerConflict(topology) ?? slotConflict(topology) ?? addressConflict(topology)
+  machineConflict(topology) ?? formerConflict(topology) ?? splitConflict(topology) ?? slotConflict(topology) ?? addressConflict(topology)
 
 const format = {
   setting: "TOPOLOGY",

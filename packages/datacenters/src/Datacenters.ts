@@ -19,6 +19,8 @@ export interface Datacenters {
   readonly machineOwners: Int16Array
   /** Exceptions from `machineOwners`, by the number of their datacenter. Nearly always there are none. */
   readonly former?: ReadonlyArray<Former>
+  /** The splits that made some of the datacenters, oldest first. `machineOwners` includes them. */
+  readonly splits?: ReadonlyArray<Split>
   /** For each username slot, the number of its datacenter. */
   readonly slotOwners: Int16Array
   /** The name of this datacenter's site, if it is a cell. */
@@ -38,11 +40,24 @@ interface Former extends UsernameSlots.Range {
   readonly below: bigint
 }
 
+/** The cell `to` began as a copy of the cell `from`, and took over these account machines with all their ids. */
+export interface Split {
+  readonly from: number
+  readonly to: number
+  readonly machines: ReadonlyArray<number>
+}
+
+export interface SplitFrom {
+  readonly name: string
+  readonly machines: ReadonlyArray<UsernameSlots.Range>
+}
+
 export interface Datacenter {
   readonly name: string
   readonly site?: string | undefined
   readonly machines: UsernameSlots.Range
   readonly formerMachines?: (UsernameSlots.Range & { readonly until: string }) | undefined
+  readonly splitFrom?: SplitFrom | undefined
   /** If no datacenter names its slots, they are split evenly, in the topology's order. */
   readonly slots?: ReadonlyArray<UsernameSlots.Range> | undefined
 }
@@ -53,11 +68,32 @@ const formerOf = ({ formerMachines }: Datacenter, datacenter: number): ReadonlyA
   return [{ ...formerMachines, datacenter, until, below: Snowflake.floorAt(until + 1) }]
 }
 
+/** Returns what the topology says about a new cell that takes over these numbers from the cell `name`. */
+export const splitFrom = (name: string, machines: ReadonlyArray<number>): SplitFrom => {
+  const sorted = machines.toSorted((a, b) => a - b)
+  const lasts = sorted.filter((machine, i) => sorted[i + 1] !== machine + 1)
+  const firsts = sorted.filter((machine, i) => sorted[i - 1] !== machine - 1)
+  return { name, machines: firsts.map((first, i) => ({ first, last: lasts[i]! })) }
+}
+
+const numbersIn = ({ first, last }: UsernameSlots.Range): ReadonlyArray<number> =>
+  Array.from({ length: last + 1 - first }, (_, i) => first + i)
+
+/** Gives a datacenter its numbers, in place. Returns its split, if it has come from one. */
+const giveNumbers = (owners: Int16Array, names: ReadonlyArray<string>, one: Datacenter): ReadonlyArray<Split> => {
+  const to = names.indexOf(one.name)
+  owners.fill(to, one.machines.first, one.machines.last + 1)
+  if (one.splitFrom === undefined) return []
+  const machines = one.splitFrom.machines.flatMap(numbersIn)
+  for (const machine of machines) owners[machine] = to
+  return [{ from: names.indexOf(one.splitFrom.name), to, machines }]
+}
+
 /** Throws `RangeError` if the topology has no datacenter named `own`. */
 export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacenters => {
   const machineOwners = new Int16Array(Snowflake.machineMax + 1).fill(-1)
-  topology.forEach(({ machines }, i) => machineOwners.fill(i, machines.first, machines.last + 1))
   const names = topology.map((datacenter) => datacenter.name)
+  const splits = topology.flatMap((datacenter) => giveNumbers(machineOwners, names, datacenter))
   if (!names.includes(own)) throw new RangeError(`there is no datacenter ${own} in the topology`)
   const { site } = topology[names.indexOf(own)]!
   return {
@@ -65,6 +101,7 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
     own: names.indexOf(own),
     machineOwners,
     former: topology.flatMap(formerOf),
+    splits,
     slotOwners: UsernameSlots.assign(topology.map((datacenter) => datacenter.slots)),
     site,
     cells: topology.flatMap((one, i) => one.name === own || (site !== undefined && one.site === site) ? [i] : []),
@@ -73,27 +110,39 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
 }
 
 /**
- * Whether `next` differs only by datacenters at the end that take no machine number and no username slot from another.
- * Only such a change is safe while processes run.
+ * Whether `next` differs only by datacenters at the end that take no username slot from another, and machine numbers
+ * only by splitting another cell than this one. Only such a change is safe while processes run.
  */
-export const isExtendedBy = (known: Datacenters, next: Datacenters): boolean =>
-  known.names.every((name, i) => next.names[i] === name) &&
-  known.site === next.site &&
-  isDeepStrictEqual(known.former ?? [], next.former ?? []) &&
-  known.slotOwners.every((owner, slot) => next.slotOwners[slot] === owner) &&
-  next.machineOwners.every((owner, machine) =>
-    known.machineOwners[machine] === (owner < known.names.length ? owner : -1)
-  )
+export const isExtendedBy = (known: Datacenters, next: Datacenters): boolean => {
+  const newSplits = next.splits?.filter(({ to }) => to >= known.names.length) ?? []
+  const before = next.machineOwners.slice()
+  for (const { from, machines } of newSplits.toReversed()) for (const machine of machines) before[machine] = from
+  return known.names.every((name, i) => next.names[i] === name) &&
+    known.site === next.site &&
+    isDeepStrictEqual(known.former ?? [], next.former ?? []) &&
+    known.slotOwners.every((owner, slot) => next.slotOwners[slot] === owner) &&
+    newSplits.every(({ from }) => from !== known.own) &&
+    before.every((owner, machine) => known.machineOwners[machine] === (owner < known.names.length ? owner : -1))
+}
 
 /** Adds a datacenter without username slots at the end, in place. Its link must be open. */
-export const add = (datacenters: Datacenters, { machines, name, site }: Datacenter): Effect.Effect<void> =>
+export const add = (datacenters: Datacenters, added: Datacenter): Effect.Effect<void> =>
   Effect.suspend(() => {
     const append = <A>(list: ReadonlyArray<A>, item: A): number => (list as Array<A>).push(item) - 1
-    const number = append(datacenters.names, name)
-    datacenters.machineOwners.fill(number, machines.first, machines.last + 1)
-    if (site !== undefined && site === datacenters.site) append(datacenters.cells, number)
+    const number = append(datacenters.names, added.name)
+    const splits = giveNumbers(datacenters.machineOwners, datacenters.names, added)
+    Object.assign(datacenters, { splits: [...datacenters.splits ?? [], ...splits] })
+    if (added.site !== undefined && added.site === datacenters.site) append(datacenters.cells, number)
     return Effect.forEach([...datacenters.listeners], (listener) => listener(number), { discard: true })
   })
+
+/** Returns these datacenters, and all that were split from them or from their halves. */
+export const withHalves = ({ splits = [] }: Datacenters, numbers: ReadonlyArray<number>): ReadonlyArray<number> =>
+  splits.reduce((all, { from, to }) => all.includes(from) ? [...all, to] : all, numbers)
+
+/** Returns the cell that has now what the cell `first` once had on this machine number. */
+export const heirOf = ({ splits = [] }: Datacenters, first: number, machine: number): number =>
+  splits.reduce((owner, { from, machines, to }) => from === owner && machines.includes(machine) ? to : owner, first)
 
 /** The same as `home_of` in SQL, but -1 for none. */
 const numberOf = ({ former, machineOwners }: Datacenters, id: bigint): number => {

@@ -27,17 +27,19 @@ type Cells = ReadonlyArray<number | null>
 export type Choose = (count: number) => Effect.Effect<ReadonlyArray<number>, StoreError>
 
 /** The other datacenters that may have accounts of an app whose accounts are not all in one. */
-export const othersOf = (topology: Topology.Linked, { chosen = [] }: Pick<App, "chosen">): ReadonlyArray<number> =>
-  Topology.others(topology).filter((other) => topology.datacenters.cells.includes(other) || chosen.includes(other))
+export const othersOf = (topology: Topology.Linked, { chosen = [] }: Pick<App, "chosen">): ReadonlyArray<number> => {
+  const possible = [...topology.datacenters.cells, ...Datacenters.withHalves(topology.datacenters, chosen)]
+  return Topology.others(topology).filter((other) => possible.includes(other))
+}
 
 /**
  * For the app's own cell. Returns the function that finds the cells of ids, and assigns new ids if `choose` is given.
  */
 export const makeDecide = Effect.fnUntraced(function*({ datacenters }: Placement.Limited) {
   const store = yield* AppCellStore.make
-  // An account without an entry is from before the site, or its entry was lost in a restore.
+  // An entry names the cell from before a split. An account from before the site has none, and a restore can lose one.
   const cellOf = ({ account, cell, isLinked }: AppCellStore.Known): number | null =>
-    cell ?? (account && Datacenters.ownerOf(datacenters, account)) ?? (isLinked ? datacenters.own : null)
+    (account && Datacenters.ownerOf(datacenters, account)) ?? cell ?? (isLinked ? datacenters.own : null)
   return Effect.fnUntraced(function*(app: bigint, externalIds: Ids, choose: Choose | undefined) {
     const find = Effect.map(store.known(app, externalIds), (rows): Cells => rows.map(cellOf))
     const found = yield* find
@@ -131,6 +133,8 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
   })
 
   const cached = new Map<string, { readonly cell: number; readonly until: number }>()
+  // A new datacenter may come from a split, and have some of these accounts.
+  yield* Topology.forEachOther(topology, () => Effect.sync(() => cached.clear()))
   const port: AppCells = {
     own: datacenters.own,
     names: datacenters.names,

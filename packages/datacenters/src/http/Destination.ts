@@ -3,6 +3,7 @@
  * (SecretOwner.ts). For a log-in, it is the one that owns the account.
  */
 import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Media from "@rookery/domain/media/Media"
 import { statusPath } from "@rookery/domain/moderation/Sanctions"
 import { Unreachable } from "@rookery/front/datacenters/Unreachable"
@@ -36,7 +37,7 @@ import { askCells } from "../site/CellCalls.ts"
 import type * as Topology from "../Topology.ts"
 import { type Destination, ofSecret, onlyRemote } from "./SecretOwner.ts"
 
-const read = Input.tokens("key", "state", "grant_type", "code", "token", "username", "account_id")
+const read = Input.tokens("key", "state", "grant_type", "code", "token", "username", "account_id", "account")
 const readStep = Input.texts("step")
 
 /**
@@ -72,6 +73,13 @@ const keyPaths = new Set([
   UnsubscribeLink.path
 ])
 
+/** A link to unsubscribe names its account. Its key is a signature, and has no machine number. */
+const ofLink = (topology: Topology.Topology, { pattern }: Route, fields: Fields.Fields): Destination => {
+  const { account, key } = read(fields)
+  const id = pattern === UnsubscribeLink.path ? Snowflake.parse(account) : undefined
+  return id ? onlyRemote(topology, Datacenters.ownerOf(topology.datacenters, id)) : ofSecret(topology, key)
+}
+
 /** Whether the route's address has a secret. Any other datacenter would report the secret as expired. */
 export const isKeyed = ({ pattern }: Route): boolean =>
   keyPaths.has(pattern) || pattern === LogInPaths.ssoCallback || pattern === downloadPath
@@ -85,7 +93,7 @@ export const ofRoute = (
 ): Destination => {
   if (route.pattern === MediaJson.path || route.pattern === EvidenceLinks.path) return ofPicture(topology, url ?? "")
   if (route.access.kind !== "open") return ofHead(topology, headers, rawQuery)
-  if (keyPaths.has(route.pattern)) return ofSecret(topology, read(Fields.ofQuery(rawQuery)).key)
+  if (keyPaths.has(route.pattern)) return ofLink(topology, route, Fields.ofQuery(rawQuery))
   if (route.pattern === LogInPaths.ssoCallback) return ofSecret(topology, read(Fields.ofQuery(rawQuery)).state)
   if (route.pattern === downloadPath) return ofSecret(topology, (url ?? "").split(/[/?]/)[2])
   if (route.pattern === UnsubscribeUrl.path) return ofSecret(topology, (url ?? "").split(/[/?]/)[5])
@@ -169,7 +177,7 @@ export const ofFields = (
   const { topology } = deps
   if (route.pattern === "/oauth/token") return ofTokenRequest(deps, fields)
   if (route.pattern === "/oauth/revoke") return Effect.succeed(ofSecret(topology, read(fields).token))
-  if (keyPaths.has(route.pattern)) return Effect.succeed(ofSecret(topology, read(fields).key))
+  if (keyPaths.has(route.pattern)) return Effect.succeed(ofLink(topology, route, fields))
   if (route.pattern === RenewalCookies.renewPath) {
     return Effect.succeed(ofSecret(topology, RenewalCookies.secretIn(headers, read(fields).account_id)))
   }

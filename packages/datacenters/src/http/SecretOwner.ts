@@ -1,10 +1,11 @@
 /**
  * Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number.
  * So do the ids of apps' keys. Secrets without a number are from the time when the first datacenter was alone.
+ * An account's secret also has the account's machine number, and follows it when the cell is split.
  */
 import * as KeyFormat from "@rookery/front/features/apps/KeyFormat"
 import * as Secrets from "@rookery/front/features/auth/Secrets"
-import type { Datacenters } from "../Datacenters.ts"
+import { type Datacenters, heirOf } from "../Datacenters.ts"
 import type { Topology } from "../Topology.ts"
 
 /**
@@ -30,8 +31,12 @@ export const numberOf = (secret: string): number | undefined => {
   return dot > 0 && dot <= 2 && Secrets.isSecret(secret) ? Number(secret.slice(0, dot)) : undefined
 }
 
-const ownerOf = (secret: string): number | undefined =>
-  numberOf(secret) ?? (Secrets.isSecret(secret) ? 0 : KeyFormat.datacenterOf(secret))
+const ownerOf = (datacenters: Datacenters, secret: string): number | undefined => {
+  if (!Secrets.isSecret(secret)) return KeyFormat.datacenterOf(secret)
+  const maker = numberOf(secret) ?? 0
+  const machine = datacenters.splits?.length ? Secrets.machineOf(secret) : undefined
+  return machine === undefined ? maker : heirOf(datacenters, maker, machine)
+}
 
 export const ofSecret = (topology: Pick<Topology, "datacenters">, secret: unknown): Destination =>
-  typeof secret === "string" ? onlyRemote(topology, ownerOf(secret)) : undefined
+  typeof secret === "string" ? onlyRemote(topology, ownerOf(topology.datacenters, secret)) : undefined

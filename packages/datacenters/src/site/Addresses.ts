@@ -122,11 +122,15 @@ const lock = (deps: Deps, decider: number, claim: Claim): Call<Lock | null> => {
   )
 }
 
-/** Whether another cell says that it has an account with this address. Fails if one of `required` does not answer. */
+/**
+ * Whether another cell says that it has an account with this address. Fails if one of `required` does not answer, or a
+ * cell that was split from one of them: a claim names the cell that had the address at that time.
+ */
 export const isElsewhere = ({ topology }: Deps, email: string, required: ReadonlyArray<number> = []): Call<boolean> =>
   Effect.flatMap(askCells(topology, IdentityRequests.emailAddress, { email }), (answers) => {
     if (answers.some(({ answer }) => answer?.known)) return Effect.succeed(true)
-    const unreachable = answers.find(({ answer, cell }) => answer === undefined && required.includes(cell))
+    const needed = Datacenters.withHalves(topology.datacenters, required)
+    const unreachable = answers.find(({ answer, cell }) => answer === undefined && needed.includes(cell))
     return unreachable
       ? Effect.fail(unanswered(topology, unreachable.cell, "it may have the address"))
       : Effect.succeed(false)

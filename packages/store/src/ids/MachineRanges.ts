@@ -37,6 +37,9 @@ const spare = 2
 /** A server that gets a second cell keeps at most half of the ids, so that 32 cells can follow. Its accounts' are among them. */
 export const keptMax = (Snowflake.machineMax + 1) / 2
 
+/** In `cluster_settings`: the account machines that any split has handed over, as an array in Postgres' format. */
+export const splitMachinesSetting = "splitMachines"
+
 const lock = 7_215_030_217n
 
 const isKept = `NOT is_remote(id_at(${nowMillis}, machine))`
@@ -67,14 +70,18 @@ interface Reserved {
   readonly machine: number
   readonly isOwn: boolean
   readonly isFinal: boolean
+  /** Whether this cell has taken it over in a split. */
+  readonly isInherited: boolean
 }
 
 const readReserved = (sql: SqlClient.SqlClient, block: Block): Sql<ReadonlyArray<Reserved>> => sql<Reserved>`
-  SELECT machine, ${isOwn(sql, block)} AS "isOwn", NOT ${sql.literal(isUnused)} AS "isFinal"
+  SELECT machine, ${isOwn(sql, block)} AS "isOwn", NOT ${sql.literal(isUnused)} AS "isFinal",
+    EXISTS (SELECT FROM cluster_settings WHERE CASE WHEN name = ${splitMachinesSetting} THEN machine = ANY(value::int[]) END) AS "isInherited"
   FROM ${sql.literal(keptAccountMachines)} ORDER BY machine`
 
 const rangesOf = (block: Block, reserved: ReadonlyArray<Reserved>): Ranges => {
   const [lowest] = reserved
+  if (lowest?.isInherited === true) return { shared: block, accounts: reserved.map(({ machine }) => machine) }
   if (lowest?.isOwn !== true || lowest.machine === block.first) {
     return block.isShared === true ? { shared: block, accounts: [] } : { whole: block, accounts: [] }
   }

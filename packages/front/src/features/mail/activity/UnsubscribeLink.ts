@@ -16,23 +16,20 @@ export interface Needs extends Pick<Deps, "settings"> {
   readonly instances: Pick<InstanceStore["Service"], "secrets">
 }
 
-/** One for each secret: datacenters that started apart have each made one. The prefix leads to the member's own. */
-const keysOf = ({ instances, settings }: Needs, account: bigint, list: List) =>
+/** One for each secret: datacenters that started apart have each made one. */
+const signaturesOf = ({ instances }: Needs, account: bigint, list: List) =>
   Effect.map(
     instances.secrets("unsubscribe", Secrets.mint),
-    (secrets) =>
-      secrets.flatMap((secret) => {
-        const signature = createHmac("sha256", secret).update(`${account} ${list}`).digest("base64url")
-        return Secrets.ownPrefixes(settings.secretPrefix).map((prefix) => prefix + signature)
-      })
+    (secrets) => secrets.map((secret) => createHmac("sha256", secret).update(`${account} ${list}`).digest("base64url"))
   )
 
+/** The prefix leads a front of 0.11 to the member's datacenter. This version goes by the account, which a split can move. */
 export const make = (needs: Needs, account: bigint, list: List): Effect.Effect<string, StoreError> =>
-  Effect.map(
-    keysOf(needs, account, list),
-    ([key]) => `${needs.settings.publicUrl}${path}?account=${account}&list=${list}&key=${key}`
-  )
+  Effect.map(signaturesOf(needs, account, list), ([signature]) => {
+    const { publicUrl, secretPrefix = "" } = needs.settings
+    return `${publicUrl}${path}?account=${account}&list=${list}&key=${secretPrefix}${signature}`
+  })
 
 /** Compares digests, so that its time says nothing about the key. */
 export const isValid = (needs: Needs, account: bigint, list: List, key: string): Effect.Effect<boolean, StoreError> =>
-  Effect.map(keysOf(needs, account, list), (keys) => keys.map(Secrets.digest).includes(Secrets.digest(key)))
+  Effect.map(signaturesOf(needs, account, list), (all) => all.map(Secrets.digest).includes(Secrets.digest(key.replace(/^\d{1,2}\./, ""))))
