@@ -32,7 +32,7 @@ export const datacentersMax = 64
 /** Most addresses in one list. */
 const addressesMax = 32
 
-const Name = Schema.String.check(Schema.isPattern(/^[\w-]{1,32}$/))
+export const Name = Schema.String.check(Schema.isPattern(/^[\w-]{1,32}$/))
 
 const Time = Schema.String.check(
   Schema.makeFilter((text) =>
@@ -161,7 +161,8 @@ const addressConflict = ({ datacenters }: Topology): string | undefined => {
 
 /** Checks the datacenters against each other. Returns what is wrong, or undefined. */
 export const conflict = (topology: Topology): string | undefined =>
-  machineConflict(topology) ?? formerConflict(topology) ?? splitConflict(topology) ?? slotConflict(topology) ?? addressConflict(topology)
+  machineConflict(topology) ?? formerConflict(topology) ?? splitConflict(topology) ?? slotConflict(topology) ??
+    addressConflict(topology)
 
 const format = {
   setting: "TOPOLOGY",

@@ -57,6 +57,26 @@ describe("a topology file", () => {
     expect(await reasonFor(fileWith(topology.replace(from, to)))).toMatch(reason)
   })
 
+  it.each<[object, RegExp | undefined]>([
+    [{}, undefined],
+    [{ site: "other" }, /must be split from an earlier cell of its site/],
+    [{ machines: { first: 80, last: 96 } }, /at most 16 numbers/],
+    [{ splitFrom: { name: "b", machines: [{ first: 80, last: 80 }] } }, /must be split from an earlier cell/],
+    [{ splitFrom: { name: "a", machines: [{ first: 70, last: 200 }] } }, /since a does not have them/]
+  ])("checks a split with %j", (change, reason) => {
+    const cell = (name: string, first: number, last: number) => ({
+      name,
+      site: "main",
+      machines: { first, last },
+      nats: { url: `nats://${name}`, leafUrl: `nats-leaf://${name}` },
+      fronts: [`http://${name}`]
+    })
+    const half = { ...cell("b", 80, 95), splitFrom: { name: "a", machines: [{ first: 48, last: 79 }] }, ...change }
+    expect(Topology.conflict({ datacenters: [cell("a", 0, 79), half] })).toEqual(
+      reason && expect.stringMatching(reason)
+    )
+  })
+
   it("may have other keys, which get one warning", async () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
     const loading = Topology.load(

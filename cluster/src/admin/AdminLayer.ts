@@ -1,5 +1,6 @@
 /** Provides the stores and the id source for an operator's command. */
 import { type Configuration, load } from "@rookery/config/Load"
+import * as Seal from "@rookery/datacenters/split/Seal"
 import * as Logs from "@rookery/observe/Logs"
 import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
@@ -16,6 +17,7 @@ import { findFreePort } from "../local/FreePort.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as Keys from "../secrets/Keys.ts"
 import { saveRows } from "../upgrade/BeforeMigration.ts"
+import { AdminError } from "./AdminError.ts"
 import * as Database from "./Database.ts"
 import * as DiskReserve from "./DiskReserve.ts"
 
@@ -47,6 +49,8 @@ const layerPool = <E>(
 const prepareSchema = Effect.fnUntraced(function*({ isOurs }: Database.Database) {
   if (isOurs) yield* Effect.andThen(saveRows(yield* load), migrate)
   else yield* requireSchema
+  const sealed = yield* Seal.refusal
+  if (sealed !== undefined) return yield* new AdminError({ message: sealed })
 })
 
 const requireMatchingSettings = Effect.gen(function*() {

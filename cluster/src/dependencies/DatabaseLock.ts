@@ -2,7 +2,9 @@
  * Makes sure that a database serves either a single process or a cluster, never both. Otherwise each would act as the
  * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
+import * as Seal from "@rookery/datacenters/split/Seal"
 import * as Jobs from "@rookery/observe/Jobs"
+import * as SplitSettings from "@rookery/store/cluster/SplitSettings"
 import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
 import { sharedHolder } from "@rookery/store/ids/MachineRanges"
@@ -24,12 +26,15 @@ const ANSWER_LIMIT = "10 seconds"
 /** After a failover, running servers have their lock again within this time. */
 const RETURN_LIMIT = "5 seconds"
 
+const exclusive = { take: `SELECT pg_try_advisory_lock(${LOCK})`, giveBack: `SELECT pg_advisory_unlock(${LOCK})` }
+
 const kinds = {
   alone: {
-    take: `SELECT pg_try_advisory_lock(${LOCK})`,
-    giveBack: `SELECT pg_advisory_unlock(${LOCK})`,
+    ...exclusive,
     refusal: "another Rookery serves this database, and a single process cannot share it: stop the other one first"
   },
+  /** The only kind that may use a sealed database. */
+  split: { ...exclusive, refusal: "a server or another command uses this database" },
   member: {
     take: `SELECT pg_try_advisory_lock_shared(${LOCK})`,
     giveBack: `SELECT pg_advisory_unlock_shared(${LOCK})`,
@@ -39,16 +44,19 @@ const kinds = {
 
 const sessionId = "concat(pid, ' ', extract(epoch FROM backend_start))"
 
-/** Changes when a command has run that needs all servers to be stopped. */
-const readGeneration = Effect.gen(function*() {
+/** Changes when a command has run that needs all servers to be stopped. Fails while a split has sealed the database. */
+const readGeneration = Effect.fnUntraced(function*(kind: keyof typeof kinds) {
   const sql = yield* SqlClient.SqlClient
-  if ((yield* schemaOf) === undefined) return ""
+  if (kind === "split" || (yield* schemaOf) === undefined) return ""
+  const sealed = yield* Seal.refusal
+  if (sealed !== undefined) return yield* new DatabaseInUse({ message: sealed })
   const rows = yield* sql<{ value: string }>`
-    SELECT value FROM cluster_settings WHERE name IN (${shardCountSetting}, 'restoredAt') ORDER BY name`
+    SELECT value FROM cluster_settings WHERE name IN (${shardCountSetting}, 'restoredAt', ${SplitSettings.names.state}) ORDER BY name`
   return rows.map(({ value }) => value).join()
 })
 
-const changedMeanwhile = "the database was restored or got other shards while this process could not reach it"
+const changedMeanwhile =
+  "the database was restored, was split or got other shards while this process could not reach it"
 
 /**
  * Fails if the database is in use. After a lost connection it takes the lock again. Calls `onLost` if another process
@@ -81,9 +89,10 @@ export const layer = (
       }
       if ((yield* run(take)) !== true) return yield* new DatabaseInUse({ message: refusal })
       const session = yield* run(`SELECT ${sessionId} FROM pg_stat_activity WHERE pid = pg_backend_pid()`)
-      const generation = yield* Effect.provideService(readGeneration, sql.transactionService, [connection, 0]).pipe(
-        Effect.timeout(ANSWER_LIMIT)
-      )
+      const generation = yield* Effect.provideService(readGeneration(kind), sql.transactionService, [connection, 0])
+        .pipe(
+          Effect.timeout(ANSWER_LIMIT)
+        )
       if (generation !== (earlier?.generation ?? generation)) {
         return yield* new DatabaseInUse({ message: changedMeanwhile })
       }

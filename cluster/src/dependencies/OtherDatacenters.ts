@@ -16,6 +16,7 @@ import * as Replication from "@rookery/entities/Replication"
 import * as FrontPorts from "@rookery/front/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import * as SplitSettings from "@rookery/store/cluster/SplitSettings"
 import { Context, Effect, Layer, Redacted, Scope, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
@@ -150,9 +151,14 @@ export const make = (configuration: Configuration, processName: string, retryPol
 
 export type OtherDatacenters = Effect.Success<ReturnType<typeof make>>
 
+const withoutTopology =
+  "this database is a cell of a site that was split: start it with the DATA_DIR or TOPOLOGY of that cell"
+
 /** Fails if the topology would take ids from this database. Those accounts and posts would be lost. */
 export const requireOwnIds = Effect.fnUntraced(function*(configuration: Configuration) {
-  const problem = configuration.links && (yield* MachineNumbers.problemOf(datacentersOf(configuration)))
+  const problem = configuration.links === undefined
+    ? (yield* SplitSettings.read(yield* SqlClient.SqlClient, SplitSettings.names.machines)) && withoutTopology
+    : yield* MachineNumbers.problemOf(datacentersOf(configuration))
   if (problem !== undefined) return yield* new AdminError({ message: problem })
 })
 

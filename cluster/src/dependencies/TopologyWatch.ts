@@ -6,6 +6,7 @@ import * as Datacenters from "@rookery/datacenters/Datacenters"
 import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
 import type { LinksNats } from "@rookery/datacenters/nats/LinksNats"
 import * as StaleProcesses from "@rookery/datacenters/site/StaleProcesses"
+import * as SplitSteps from "@rookery/datacenters/split/Steps"
 import type { Linked } from "@rookery/datacenters/Topology"
 import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
@@ -16,6 +17,22 @@ const readMillis = 2_000
 
 const needsRestart = "it also changes the order, sites, machines or slots of known datacenters, which needs a restart"
 
+const usersOf = (configuration: Configuration, names: ReadonlyArray<string>) =>
+  Effect.mapBoth(LinkCredentials.load(configuration.linkCredentials, names), {
+    onFailure: (reason) => `LINK_CREDENTIALS: ${reason}`,
+    onSuccess: ({ others }) => others
+  })
+
+/** Adds what a datacenter needs for its part in a split. */
+export const forSplit = (configuration: Configuration, linked: Growing): SplitSteps.Linked => ({
+  ...linked,
+  tryLink: (name) =>
+    Effect.flatMap(
+      usersOf(configuration, [name]),
+      (users) => Effect.mapError(linked.tryUser(users[name]!), ({ reason }) => reason)
+    )
+})
+
 /** Returns the datacenters of the file that this process does not know yet, with their links open. */
 const readAdded = Effect.fnUntraced(function*(configuration: Configuration, { datacenters, open }: Growing) {
   const all = (yield* Effect.mapError(TopologyFile.load(configuration.topology), ({ reason }) => reason)).datacenters
@@ -25,10 +42,7 @@ const readAdded = Effect.fnUntraced(function*(configuration: Configuration, { da
     ? Datacenters.make(all, configuration.datacenter)
     : undefined
   if (next === undefined || !Datacenters.isExtendedBy(datacenters, next)) return yield* Effect.fail(needsRestart)
-  const { others } = yield* Effect.mapError(
-    LinkCredentials.load(configuration.linkCredentials, added.map(({ name }) => name)),
-    (reason) => `LINK_CREDENTIALS: ${reason}`
-  )
+  const others = yield* usersOf(configuration, added.map(({ name }) => name))
   for (const { name } of added) yield* open(name, others[name]!)
   // The database never forgets a datacenter, so it hears of one only when all else has worked.
   yield* GossipStore.enable(next)
@@ -64,5 +78,6 @@ export const start = Effect.fnUntraced(function*(configuration: Configuration, l
       if (added.length > 0) yield* report
     })
   )
+  yield* SplitSteps.serve(forSplit(configuration, linked))
   return addresses
 })

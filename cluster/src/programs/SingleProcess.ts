@@ -56,7 +56,7 @@ import { type Addresses, welcome } from "./Welcome.ts"
 const nameOf = (configuration: derive.WithPorts): string =>
   ProcessName.make("one", "alone", derive.opsUrl(configuration))
 
-const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: string) => {
+const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: string, variant?: Variant) => {
   const { natsUrl, redisUrl } = configuration
   const snapshotFile = join(configuration.dataDir, "snapshots.bin")
   const storage = {
@@ -68,8 +68,10 @@ const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: strin
   }
   const end = (error: Error) =>
     Effect.andThen(Effect.logFatal(error.message), Effect.sync(() => process.kill(process.pid, "SIGTERM")))
+  // Under the lock, no split can change the owners. A rehearsal runs the copy of a cell without its topology.
+  const ownIds = variant && !configuration.links ? Effect.void : OtherDatacenters.requireOwnIds(configuration)
   // No other process must agree, so not even the first secrets are stored in plain text.
-  const database = Layer.effectDiscard(Effect.andThen(Keys.requireAll, Keys.activateIfAgreed)).pipe(
+  const database = Layer.effectDiscard(Effect.all([ownIds, Keys.requireAll, Keys.activateIfAgreed])).pipe(
     Layer.provideMerge(DatabaseLock.layer("alone", end)),
     Layer.provideMerge(Storage.layerPostgres(storage))
   )
@@ -106,10 +108,9 @@ export const serve = (
 ) =>
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
-    const checks = Effect.andThen(refuseNewerSchema, OtherDatacenters.requireOwnIds(configuration))
-    yield* Migrate.withSettings(postgresUrl, configuration, checks)
+    yield* Migrate.withSettings(postgresUrl, configuration, refuseNewerSchema)
     yield* TraceExport.start(configuration, { serviceName: "rookery", serviceVersion: derive.version })
-    const built = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
+    const built = yield* Layer.build(layerInfrastructure(configuration, postgresUrl, variant))
     const infrastructure = variant ? Context.add(built, IdSource, variant.ids(Context.get(built, IdSource))) : built
     if (variant === undefined) yield* Effect.provideContext(StartWarnings.log(configuration), infrastructure)
     const others = yield* OtherDatacenters.make(configuration, nameOf(configuration), derive.retryPolicy(configuration))

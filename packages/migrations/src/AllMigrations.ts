@@ -4,7 +4,7 @@ import m0177_deleted_and_moved_accounts from "./0177_deleted_and_moved_accounts.
 import m0185_ended_relations from "./0185_ended_relations.ts"
 import m0186_left_chats from "./0186_left_chats.ts"
 import m0187_audiences from "./0187_audiences.ts"
-import m0198_functions from "./0198_functions.ts"
+import m0199_functions from "./0199_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
 import m0002_follows from "./released/0002_follows.ts"
 import m0003_posts from "./released/0003_posts.ts"
@@ -296,5 +296,5 @@ export const migrations = {
   "0185_ended_relations": m0185_ended_relations,
   "0186_left_chats": m0186_left_chats,
   "0187_audiences": m0187_audiences,
-  "0198_functions": m0198_functions
+  "0199_functions": m0199_functions
 }

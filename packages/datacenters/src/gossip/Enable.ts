@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"
 import * as MachineNumbers from "../postgres/MachineNumbers.ts"
+import * as Switch from "../split/Switch.ts"
 
 /** The tables to which `gossip_start` adds triggers. */
 const replicated = [
@@ -38,7 +39,12 @@ const attempt = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, datacenter
         )
     )
   }
-  yield* sql`SELECT gossip_enable(${texts(datacenters.names)}, ${MachineNumbers.argumentsOf(sql, datacenters)})`
+  const problem = yield* Switch.problemOf(sql, datacenters)
+  if (problem !== undefined) {
+    return yield* new SqlError.SqlError({ reason: new SqlError.UnknownError({ cause: problem, message: problem }) })
+  }
+  const enable = sql`SELECT gossip_enable(${texts(datacenters.names)}, ${MachineNumbers.argumentsOf(sql, datacenters)})`
+  yield* Switch.around(sql, datacenters, enable)
 })
 
 export const enableOn = (sql: SqlClient.SqlClient, datacenters: Datacenters): Stored<void> =>

@@ -31,6 +31,13 @@ DECLARE
   added former_machines;
   lost record;
 BEGIN
+  -- Only a further split, and so a datacenter that is new here, can take the numbers that a split has handed over.
+  IF EXISTS (
+    SELECT FROM unnest((SELECT value FROM cluster_settings WHERE name = 'splitMachines')::integer[]) m, gossip_datacenters d
+    WHERE d.own AND machines[m + 1] <> d.homes[m + 1] AND machines[m + 1] < (SELECT count(*) FROM gossip_datacenters)
+  ) THEN
+    RETURN 'the topology takes back machine numbers that a split has handed over, so their accounts and posts would be lost: use the topology from after the split';
+  END IF;
   FOR added IN SELECT * FROM jsonb_populate_recordset(NULL::former_machines, former) EXCEPT SELECT * FROM former_machines LOOP
     IF added.until > millis_of(clock_timestamp()) THEN RETURN '"until" of "formerMachines" is in the future: give a time that has passed'; END IF;
     CONTINUE WHEN added.datacenter = me OR NOT EXISTS (SELECT FROM used_machines() WHERE machine BETWEEN added.first AND added.last);

@@ -63,7 +63,7 @@ const insert = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<UsernameRe
  * A split can take an account away from the cell that has reserved its name.
  */
 const overdueReservations = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) => sql<UsernameReservation>`
-  SELECT c.key, c.account, coalesce(home_of(c.account), c.home) AS datacenter
+  SELECT c.key, c.account, coalesce((SELECT home_of(c.account) FROM gossip_datacenters WHERE own), c.home) AS datacenter
   FROM username_claims c LEFT JOIN accounts a ON a.id = c.account AND NOT a.gone
   WHERE c.key = ANY(${texts(keys)}) AND CASE WHEN c.state = 0 THEN c.expires_at < now() ELSE a.id IS NULL END`
 

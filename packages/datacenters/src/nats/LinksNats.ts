@@ -70,6 +70,10 @@ export interface LinksNats {
   readonly open: (datacenter: string, user: User) => Effect.Effect<void, LinkError>
   /** Begins to use a link that is open. */
   readonly admit: (datacenter: string) => void
+  /** Fails unless the local server accepts the user. */
+  readonly tryUser: (user: User) => Effect.Effect<void, LinkError>
+  /** Empties the stream of this datacenter. */
+  readonly purge: Effect.Effect<void, LinkError>
 }
 
 /** Like `layer`, for a process that takes in new datacenters. */
@@ -111,7 +115,8 @@ export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkEr
         return peer.state()
       }
     }
-    return { links, open, admit: (datacenter) => void others.push(datacenter) }
+    const tryUser = (user: User) => Effect.asVoid(Effect.scoped(openAs(options, user)))
+    return { links, open, tryUser, purge: stream.purge, admit: (datacenter) => void others.push(datacenter) }
   })
 
 /** Fails if the local server is unreachable or does not know the users. Later faults recover by themselves. */

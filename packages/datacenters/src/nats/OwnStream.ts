@@ -89,6 +89,7 @@ const makeConsumers = async (manager: JetStreamManager, reader: string, options:
 export interface OwnStream {
   readonly send: (messages: ReadonlyArray<OutgoingMessage>) => Effect.Effect<void, LinkError>
   readonly waitingFor: (reader: string) => Effect.Effect<number, LinkError>
+  readonly purge: Effect.Effect<void, LinkError>
 }
 
 /**
@@ -138,6 +139,10 @@ export const make = (
     const publishAll = (messages: ReadonlyArray<OutgoingMessage>) =>
       Effect.forEach(messages, publish, { concurrency: publishesAtOnce, discard: true })
     return {
+      purge: Effect.tryPromise({
+        try: async () => void await manager.streams.purge(linkNames.stream),
+        catch: fail("the stream of this datacenter cannot be emptied")
+      }),
       waitingFor: (reader) =>
         Effect.tryPromise({
           try: async () => {

@@ -4,6 +4,7 @@ import { inline, int2s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"
+import * as Switch from "../split/Switch.ts"
 
 /** The last arguments of `gossip_enable`, and all of `topology_problem`. */
 export const argumentsOf = (sql: SqlClient.SqlClient, { former = [], machineOwners, own }: Datacenters) => {
@@ -12,12 +13,13 @@ export const argumentsOf = (sql: SqlClient.SqlClient, { former = [], machineOwne
 }
 
 /** Why `gossip_enable` would refuse the topology: a problem, a colon, and what to do. Undefined if it would not. */
-export const problemOf = (datacenters: Datacenters) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
-    Effect.map(
-      sql<{ problem: string | null }>`SELECT topology_problem(${argumentsOf(sql, datacenters)}) AS problem`,
-      ([row]) => row!.problem ?? undefined
-    ))
+export const problemOf = Effect.fnUntraced(function*(datacenters: Datacenters) {
+  const sql = yield* SqlClient.SqlClient
+  const [row] = yield* sql<{ problem: string | null }>`SELECT topology_problem(${
+    argumentsOf(sql, datacenters)
+  }) AS problem`
+  return (yield* Switch.problemOf(sql, datacenters)) ?? row!.problem ?? undefined
+})
 
 /** Accounts and posts of this database whose ids belong to another datacenter, or to none. */
 export interface Strays {

@@ -10,6 +10,7 @@ import { createHash } from "node:crypto"
 import { batchChangesMax, type GossipBatch } from "../gossip/GossipTypes.ts"
 import { kinds } from "../messages/ReplicatedChange.ts"
 import { sendsCounts } from "../rows/Retention.ts"
+import * as Hold from "../split/Hold.ts"
 import { renewPolls } from "./ApplyPolls.ts"
 import { changeOf, lastKind, marks, type Settings, type StoredChange } from "./Settings.ts"
 
@@ -48,7 +49,7 @@ const unsentOf = (sql: SqlClient.SqlClient): Map<bigint, Unsent> =>
 
 /**
  * Puts the oldest rows into batches, separately for each destination and in id order. Rows that stay keep their batch.
- * Leaves out rows of kinds that only a later version knows.
+ * Leaves out rows of kinds that only a later version knows, and all rows while a cell is split.
  */
 export const nextBatches = (
   sql: SqlClient.SqlClient,
@@ -57,8 +58,9 @@ export const nextBatches = (
 ): Sql<ReadonlyArray<GossipBatch>> =>
   Effect.map(
     sql<Row>`
+      WITH ${sql.literal(Hold.notePause)}
       SELECT id, destination, kind, payload, created_at AS "createdAt" FROM gossip_outbox
-      WHERE kind <= ${lastKind}::int ORDER BY id LIMIT ${limit}`,
+      WHERE kind <= ${lastKind}::int AND ${sql.literal(Hold.isNotHeld)} ORDER BY id LIMIT ${limit}`,
     (rows) => {
       const unsent = unsentOf(sql)
       const waiting = new Set(rows.map(keyOf))

@@ -18,6 +18,8 @@ export const features = {
   repairOnOneRunner: 8,
   /** 0.11 gives all posts and pictures the machine number of its process, and its secrets have none. */
   accountMachines: 8,
+  /** 0.11 neither holds its gossip back for a split, nor reads the topology after one. */
+  splits: 8,
   /** 0.11 shows a comment only to its author, and keeps a narrowed post of another datacenter as wide as it was. */
   audiences: 8
 } as const

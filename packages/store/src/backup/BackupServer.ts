@@ -34,6 +34,12 @@ export const write = (server: BackupServer) =>
     INSERT INTO cluster_settings (name, value) VALUES (${setting}, ${JSON.stringify(server)})
     ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
 
+/** For the new half of a split. It has no backups yet, so its first one gets a new id. */
+export const forget = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`DELETE FROM cluster_settings WHERE name = ${setting}`
+)
+
 /** False for an empty database, and for a schema from before scheduled backups. */
 export const isKnown = Effect.flatMap(
   SqlClient.SqlClient,

@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as SplitSettings from "../cluster/SplitSettings.ts"
 import * as Moments from "../db/Moments.ts"
 import * as FailedPosts from "../posts/FailedPosts.ts"
 
@@ -58,6 +59,8 @@ export const markRestored = Effect.gen(function*() {
   yield* sql`UPDATE readers SET follow_version = greatest(follow_version + 1, (SELECT ${sql.literal(aboveAllNumbers)}))`
   yield* sql`
     INSERT INTO cluster_settings (name, value) SELECT ${mustRejoinSetting}, 'true' FROM gossip_datacenters WHERE NOT own ON CONFLICT DO NOTHING`
+  // The split that was under way during the backup has ended, and nothing else would let gossip go on.
+  yield* sql`DELETE FROM cluster_settings WHERE name IN (${SplitSettings.names.hold}, ${SplitSettings.names.holder})`
   yield* Moments.record(sql, "restoredAt")
   yield* Moments.record(sql, "timelinesRebuiltAt")
 })

@@ -3,6 +3,7 @@ import { parts, processMachinesMax } from "@rookery/domain/ids/IdGenerator"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import * as SplitSettings from "../cluster/SplitSettings.ts"
 import { nowMillis } from "../db/Moments.ts"
 import type { Sql } from "../db/Statement.ts"
 
@@ -36,9 +37,6 @@ const spare = 2
 
 /** A server that gets a second cell keeps at most half of the ids, so that 32 cells can follow. Its accounts' are among them. */
 export const keptMax = (Snowflake.machineMax + 1) / 2
-
-/** In `cluster_settings`: the account machines that any split has handed over, as an array in Postgres' format. */
-export const splitMachinesSetting = "splitMachines"
 
 const lock = 7_215_030_217n
 
@@ -76,7 +74,7 @@ interface Reserved {
 
 const readReserved = (sql: SqlClient.SqlClient, block: Block): Sql<ReadonlyArray<Reserved>> => sql<Reserved>`
   SELECT machine, ${isOwn(sql, block)} AS "isOwn", NOT ${sql.literal(isUnused)} AS "isFinal",
-    EXISTS (SELECT FROM cluster_settings WHERE CASE WHEN name = ${splitMachinesSetting} THEN machine = ANY(value::int[]) END) AS "isInherited"
+    EXISTS (SELECT FROM cluster_settings WHERE CASE WHEN name = ${SplitSettings.names.machines} THEN machine = ANY(value::int[]) END) AS "isInherited"
   FROM ${sql.literal(keptAccountMachines)} ORDER BY machine`
 
 const rangesOf = (block: Block, reserved: ReadonlyArray<Reserved>): Ranges => {

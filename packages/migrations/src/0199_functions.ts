@@ -1079,6 +1079,42 @@ BEGIN
     OR EXISTS (SELECT FROM mutes m WHERE m.account = receiver AND m.target = of_group AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $function$`,
+  `CREATE OR REPLACE FUNCTION topology_problem(me smallint, machines smallint[], former jsonb)
+ RETURNS text
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  added former_machines;
+  lost record;
+BEGIN
+  -- Only a further split, and so a datacenter that is new here, can take the numbers that a split has handed over.
+  IF EXISTS (
+    SELECT FROM unnest((SELECT value FROM cluster_settings WHERE name = 'splitMachines')::integer[]) m, gossip_datacenters d
+    WHERE d.own AND machines[m + 1] <> d.homes[m + 1] AND machines[m + 1] < (SELECT count(*) FROM gossip_datacenters)
+  ) THEN
+    RETURN 'the topology takes back machine numbers that a split has handed over, so their accounts and posts would be lost: use the topology from after the split';
+  END IF;
+  FOR added IN SELECT * FROM jsonb_populate_recordset(NULL::former_machines, former) EXCEPT SELECT * FROM former_machines LOOP
+    IF added.until > millis_of(clock_timestamp()) THEN RETURN '"until" of "formerMachines" is in the future: give a time that has passed'; END IF;
+    CONTINUE WHEN added.datacenter = me OR NOT EXISTS (SELECT FROM used_machines() WHERE machine BETWEEN added.first AND added.last);
+    IF EXISTS (
+      SELECT FROM (SELECT id FROM accounts WHERE NOT remote UNION ALL SELECT id FROM posts WHERE content <> 1) own
+      WHERE id < id_at(added.until + 1, 0) AND ((id >> 12) & 1023) BETWEEN added.first AND added.last AND NOT is_remote(id)
+    ) THEN
+      RETURN 'the "formerMachines" of another datacenter include accounts or posts of this one: give them an earlier "until"';
+    END IF;
+  END LOOP;
+  SELECT min(machine) AS first, max(machine) AS last, max(used_until) AS until INTO lost FROM used_machines() u
+  WHERE NOT is_remote(id_at(used_until, machine)) AND machines[machine + 1] <> me AND NOT EXISTS (
+    SELECT FROM jsonb_populate_recordset(NULL::former_machines, former) f
+    WHERE f.datacenter = me AND u.machine BETWEEN f.first AND f.last AND u.used_until <= f.until);
+  IF lost.first IS NULL THEN RETURN NULL; END IF;
+  RETURN format(
+    'the topology gives away machine numbers from %s to %s that this database has used, so their accounts and posts would be lost: '
+    'keep them in its "machines", or stop its processes and give it "formerMachines" with these numbers and an "until" of %s or later',
+    lost.first, lost.last, to_char(to_timestamp(lost.until / 1000 + 1) AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"'));
+END $function$`,
   `CREATE OR REPLACE FUNCTION uncount_private()
  RETURNS trigger
  LANGUAGE plpgsql
