@@ -187,8 +187,8 @@ export const filesOf = Effect.fnUntraced(function*(wanted: Layout, known: Datace
   const credentials = new Map<string, Credentials>()
   for (const [i, { name }] of all.entries()) {
     const file = inFolder(name, "links.json")
-    // A datacenter that was alone has no credentials yet.
-    const kept = i < known.length && (known.length > 1 || existsSync(file))
+    // A datacenter that was alone has no credentials yet. A split writes those of its new cell before the topology.
+    const kept = existsSync(file) || (i < known.length && known.length > 1)
       ? yield* LinkCredentials.read(file, known.map((one) => one.name).filter((other) => other !== name)).pipe(
         Effect.mapError((reason) => refuse(`${file} must be the LINK_CREDENTIALS of ${name}: ${reason}`))
       )
@@ -212,7 +212,7 @@ export const filesOf = Effect.fnUntraced(function*(wanted: Layout, known: Datace
     }
     for (const [file, text] of Object.entries(ServerConfiguration.parts(links))) files.set(inFolder(name, file), text)
     // From now on this file is the operator's.
-    if (i >= known.length || !existsSync(natsFile)) {
+    if (!existsSync(natsFile) || (i >= known.length && runsNats(wanted.folder, name))) {
       const port = `port: ${portOf(hostsOf(nats!.url)[0]!, 4_222)}\n`
       files.set(natsFile, port + ServerConfiguration.make(links, "/var/lib/nats", true))
     }

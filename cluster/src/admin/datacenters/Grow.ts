@@ -4,11 +4,11 @@
  */
 import { backups, hasScheme } from "@rookery/config/BackupSettings"
 import { type Configuration, load } from "@rookery/config/Load"
-import type { Datacenter } from "@rookery/config/Topology"
-import { Effect, Redacted } from "effect"
+import { Datacenter } from "@rookery/config/Topology"
+import { Effect, Redacted, Schema } from "effect"
 import { existsSync } from "node:fs"
 import { isIP } from "node:net"
-import { join, relative, resolve } from "node:path"
+import { dirname, join, relative, resolve } from "node:path"
 import * as CellFolder from "../../local/CellFolder.ts"
 import * as SingleProcessFile from "../../local/SingleProcessFile.ts"
 import * as SiteCells from "../../local/SiteCells.ts"
@@ -112,11 +112,11 @@ const withNew = Effect.fnUntraced(function*(before: Datacenters, wanted: Wanted,
   return (yield* AddDatacenters.extend(before, added, undefined)).datacenters
 })
 
-const requireSite = ({ dataDir, datacenter, links }: Configuration, known: Datacenters, folder: string) => {
+const needsSiteFiles = "run this with the settings of the first cell, which has the files of the site"
+
+const requireSite = ({ datacenter, links }: Configuration, known: Datacenters) => {
   if (links === undefined) return Effect.void
-  if (known.length === 0 || (CellFolder.isCell(dataDir) && folder !== resolve(dataDir, "site"))) {
-    return Effect.fail(refuse("run this with the settings of the first cell, which has the files of the site"))
-  }
+  if (known.length === 0) return Effect.fail(refuse(needsSiteFiles))
   return known.find(({ name }) => name === datacenter)?.site === undefined
     ? Effect.fail(refuse(`${datacenter} is not a cell: the topology names no "site" for it. Use "datacenters add"`))
     : Effect.void
@@ -147,15 +147,28 @@ const backupSettingsOf = (configuration: Configuration): CellFolder.Environment 
   )
 }
 
-/** Writes nothing unless all is right. */
-export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
+/** All that decides the files of a site with one more cell. It is JSON, so that a split can store it. */
+export const Layout = Schema.Struct({
+  folder: Schema.String,
+  /** The topology in the folder so far. */
+  known: Schema.Array(Datacenter),
+  all: Schema.Array(Datacenter),
+  /** Undefined if the topology has the cell already. */
+  added: Schema.optional(Schema.String),
+  /** The cells whose NATS server `rookery start` runs. */
+  local: Schema.Array(Schema.String),
+  publicUrl: Schema.String,
+  tls: Schema.optional(Schema.String)
+})
+export type Layout = typeof Layout.Type
+
+/** Chooses the addresses and numbers of a new cell, for the site in `folder`. */
+export const layOut = Effect.fnUntraced(function*(configuration: Configuration, folder: string, wanted: Wanted) {
   if (wanted.here !== undefined && (isIP(wanted.here) === 0 || !CellAddresses.isReachable(wanted.here))) {
     return yield* refuse("--here must be the IP address at which other machines reach this one")
   }
-  const configuration = yield* load
-  const folder = SiteCells.folderOf(configuration)
   const known = yield* AddDatacenters.readKnown(folder)
-  yield* requireSite(configuration, known, folder)
+  yield* requireSite(configuration, known)
   const server = yield* findServer(configuration)
   const first = known.length === 0 ? yield* firstCell(configuration, wanted, server.url) : undefined
   const before = first?.datacenters ?? known
@@ -163,46 +176,77 @@ export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
   const runsNats = (name: string): boolean =>
     isNew(name) ? wanted.elsewhere === undefined : first?.runsNats ?? AddDatacenters.runsNats(folder, name)
   const all = yield* CellAddresses.expose(yield* withNew(before, wanted, folder), runsNats, wanted.here)
-  if (all.some(({ name }) => runsNats(name))) {
+  const local = all.map(({ name }) => name).filter(runsNats)
+  if (local.length > 0) {
     if (wanted.tls !== undefined) return yield* refuse("--tls needs NATS servers of your own in all cells")
     yield* requireServers(["nats-server"])
   }
+  const added = isNew(wanted.name) ? wanted.name : undefined
+  const layout: Layout = { folder, known, all, added, local, publicUrl: server.publicUrl, tls: wanted.tls }
+  return layout
+})
 
-  const hasFirst = folder === resolve(configuration.dataDir, "site")
-  const topologyFile = join(folder, "topology.json")
-  const copies = isNew(wanted.name) && !runsNats(wanted.name) ? [wanted.name] : []
-  const files = yield* AddDatacenters.filesOf({ folder, tls: wanted.tls, runsNats, copies }, known, all)
-  const hasMoved = known.some((one, i) => one.nats!.leafUrl !== all[i]!.nats!.leafUrl)
-  // The settings of the first cell are written last, since they name the other files.
-  const [earlier, last] = [new Map<string, string>(), new Map<string, string>()]
-  const cells = yield* Effect.forEach(
-    all,
-    Effect.fnUntraced(function*(entry, i) {
-      const { name } = entry
-      const own = join(folder, name)
-      const isFirst = i === 0 && hasFirst
-      const dataDir = isFirst ? resolve(configuration.dataDir) : isNew(name) || runsNats(name) ? own : undefined
-      const cell = { entry, folder: own, dataDir, runsNats: runsNats(name) }
-      if (dataDir === undefined) return { ...cell, settings: {}, needsRestart: hasMoved }
-      const settings = {
-        ...settingsOf(cell, copies.includes(name) ? join(own, "topology.json") : topologyFile, all),
-        ...!CellFolder.isCell(dataDir) && { PUBLIC_URL: server.publicUrl },
-        ...!CellFolder.isCell(dataDir) && !isFirst && backupSettingsOf(configuration),
-        ...(cell.runsNats || !isFirst) && CellAddresses.listening(entry)
-      }
-      const text = yield* CellFolder.changed(dataDir, settings)
-      if (text !== undefined) (isFirst ? last : earlier).set(CellFolder.fileIn(dataDir), text)
-      return { ...cell, settings, needsRestart: !isNew(name) && (text !== undefined || hasMoved) }
-    })
-  )
-  const hasChanged = yield* AddDatacenters.write([...earlier, ...files, ...last])
-  const wasAlone = configuration.links === undefined
-  const grown: Grown = {
-    cells,
-    own: wasAlone ? all[0]!.name : configuration.datacenter,
-    wasAlone,
-    hasChanged,
-    backupTo: configuration.backupTo
+/** The topology, and the credentials and NATS configuration of each cell. */
+export const linkFilesOf = ({ added, all, folder, known, local, tls }: Layout) => {
+  const copies = added === undefined || local.includes(added) ? [] : [added]
+  return AddDatacenters.filesOf({ folder, tls, runsNats: (name) => local.includes(name), copies }, known, all)
+}
+
+/** The data folder that has the site's folder, if the site has grown from a server. */
+const firstDataDirOf = ({ dataDir }: Configuration, folder: string): string | undefined =>
+  [resolve(dataDir), ...CellFolder.isCell(dirname(folder)) ? [dirname(folder)] : []]
+    .find((one) => folder === join(one, "site"))
+
+/** Writes the files that differ. `more` has further settings for the new cell. */
+export const write = Effect.fnUntraced(
+  function*(configuration: Configuration, layout: Layout, more: CellFolder.Environment = {}) {
+    const { added, all, folder, known, local, publicUrl } = layout
+    const files = yield* linkFilesOf(layout)
+    const firstDataDir = firstDataDirOf(configuration, folder)
+    const hasMoved = known.some((one, i) => one.nats!.leafUrl !== all[i]!.nats!.leafUrl)
+    // The settings of the first cell are written last, since they name the other files.
+    const [earlier, last] = [new Map<string, string>(), new Map<string, string>()]
+    const cells = yield* Effect.forEach(
+      all,
+      Effect.fnUntraced(function*(entry, i) {
+        const { name } = entry
+        const own = join(folder, name)
+        const [isFirst, isNew, runsNats] = [i === 0 && firstDataDir !== undefined, name === added, local.includes(name)]
+        const dataDir = isFirst ? firstDataDir : isNew || runsNats ? own : undefined
+        const cell = { entry, folder: own, dataDir, runsNats }
+        if (dataDir === undefined) return { ...cell, settings: {}, needsRestart: hasMoved }
+        const settings = {
+          ...!CellFolder.isCell(dataDir) && { PUBLIC_URL: publicUrl },
+          ...!CellFolder.isCell(dataDir) && !isFirst && backupSettingsOf(configuration),
+          ...isNew && more,
+          ...settingsOf(cell, join(isNew && !runsNats ? own : folder, "topology.json"), all),
+          ...(runsNats || !isFirst) && CellAddresses.listening(entry)
+        }
+        const text = yield* CellFolder.changed(dataDir, settings)
+        if (text !== undefined) (isFirst ? last : earlier).set(CellFolder.fileIn(dataDir), text)
+        return { ...cell, settings, needsRestart: !isNew && (text !== undefined || hasMoved) }
+      })
+    )
+    const hasChanged = yield* AddDatacenters.write([...earlier, ...files, ...last])
+    const wasAlone = configuration.links === undefined
+    const grown: Grown = {
+      cells,
+      own: wasAlone ? all[0]!.name : configuration.datacenter,
+      wasAlone,
+      hasChanged,
+      backupTo: configuration.backupTo
+    }
+    return grown
   }
-  return grown
+)
+
+/** Writes nothing unless all is right. */
+export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
+  const configuration = yield* load
+  const { dataDir, links } = configuration
+  const folder = SiteCells.folderOf(configuration)
+  if (links !== undefined && CellFolder.isCell(dataDir) && folder !== resolve(dataDir, "site")) {
+    return yield* refuse(needsSiteFiles)
+  }
+  return yield* write(configuration, yield* layOut(configuration, folder, wanted))
 })

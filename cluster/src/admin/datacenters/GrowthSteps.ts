@@ -11,7 +11,7 @@ import type { Cell, Grown } from "./Grow.ts"
  * The command works in the environment of this one. That would win over the cell's file, so the command empties what
  * belongs to another cell, or is no longer true.
  */
-const startCommand = ({ dataDir, entry, settings: inFile }: Cell, own: string): string => {
+export const startCommand = ({ dataDir, entry, settings: inFile }: Cell, own: string): string => {
   const emptied = SiteCells.ownSettings.map((key) => settings[key].name).filter((name) => {
     const value = process.env[name]
     return name !== "DATA_DIR" && !!value && (entry.name !== own || (inFile[name] ?? value) !== value)
@@ -51,7 +51,7 @@ const stepsOfKnown = ({ entry: { name }, folder, needsRestart }: Cell): Readonly
   (needsRestart ? "Then restart them." : "They read them while they run.")
 ]
 
-const notesOn = (cells: ReadonlyArray<Cell>): ReadonlyArray<string> => [
+export const notesOn = (cells: ReadonlyArray<Cell>): ReadonlyArray<string> => [
   ...cells.some(({ dataDir, entry }) => dataDir === undefined || CellAddresses.hasNamedFronts(entry))
     ? ["TRUSTED_PROXIES of each cell must cover the IP addresses of the fronts of all others."]
     : [],
@@ -60,7 +60,7 @@ const notesOn = (cells: ReadonlyArray<Cell>): ReadonlyArray<string> => [
   )
 ]
 
-const notesOnBackups = ({ backupTo, cells, own }: Grown, added: string): ReadonlyArray<string> => [
+export const notesOnBackups = ({ backupTo, cells, own }: Grown, added: string): ReadonlyArray<string> => [
   `"${CommandLine.rookery} backup" has only the cell ${own}, and still exits with 0. If a timer runs it, change that ` +
   `to "${CommandLine.rookery} site backup", or set BACKUP_TO.`,
   backupTo !== undefined && cells.some(({ entry, settings }) => entry.name === added && "BACKUP_TO" in settings)
