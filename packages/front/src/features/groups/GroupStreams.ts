@@ -35,10 +35,13 @@ const readersAmong = Effect.fnUntraced(function*({ groups }: Needs, id: AccountI
   return new Set(group.visibility === "public" ? people : yield* groups.store.membersAmong(id, people))
 })
 
-/** Ends the streams of clients who may not read the group, and returns the other clients. */
+/**
+ * Ends the streams of clients who may not read the group, and returns the other clients. A resumable stream cannot
+ * subscribe again, so it only gets no events until its reader has joined.
+ */
 const admitted = Effect.fnUntraced(function*(deps: Needs, group: AccountId, clients: ReadonlyArray<Client.Client>) {
   const readers = yield* readersAmong(deps, group, clients.map(({ account }) => account.id))
-  for (const client of clients.filter(({ account }) => !readers.has(account.id))) {
+  for (const client of clients.filter(({ account, wake }) => wake === undefined && !readers.has(account.id))) {
     Subscriptions.remove(deps.subscriptions, client, StreamNames.ofGroup(group))
     Client.answer(client, Frames.error(notFound().error), deps.bufferMax)
   }

@@ -44,7 +44,8 @@ export interface Client {
   /** Messages, pings and pongs of a WebSocket since the last sweep. */
   messages: number
   /**
-   * Only for resumable streams: called instead of sending an event. The stream then reads new events from the store.
+   * Only for resumable streams: called instead of sending an event of home or a notification. The stream then reads
+   * new events from the store.
    */
   readonly wake: (() => void) | undefined
 }
@@ -92,7 +93,7 @@ export const send = (client: Client, shared: Frames.Frame, stream: string, buffe
   const spelled = client.spellings?.get(stream) ?? stream
   if (connection !== undefined) connection.write(Frames.wireMessage(frame, spelled))
   else if (isWebSocket(socket)) socket.send(Frames.message(frame, spelled), text)
-  else socket.write(Frames.serverSent(frame))
+  else socket.write(client.wake === undefined ? Frames.serverSent(frame) : Frames.watched(frame, stream))
 }
 
 /** Answers a message from the client. */

@@ -15,14 +15,19 @@ import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as Frames from "./Frames.ts"
 import * as People from "./People.ts"
+import * as Watching from "./resumable/Watching.ts"
 import * as ResumableStream from "./ResumableStream.ts"
 import * as StreamRequest from "./StreamRequest.ts"
 import * as Streams from "./Streams.ts"
+import * as Subscriptions from "./Subscriptions.ts"
 
-/** `cursorOf` refuses what is no cursor, with the same error as for the header. */
-export const CursorQuery = Schema.Struct({ cursor: Schema.optionalKey(Schema.Unknown) })
+/** `cursorOf` and `Watching.keysOf` refuse wrong values. A wrong cursor gets the same error as in the header. */
+export const ResumableQuery = Schema.Struct({
+  cursor: Schema.optionalKey(Schema.Unknown),
+  watch: Schema.optionalKey(Schema.Unknown)
+})
 
-const readCursor = Schema.decodeUnknownSync(CursorQuery)
+const readQuery = Schema.decodeUnknownSync(ResumableQuery)
 
 const resumable = "/api/x/stream"
 const health = `${StreamRequest.root}/health`
@@ -115,10 +120,9 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
   Effect.gen(function*() {
     const { fields } = StreamRequest.addressOf(request)
     const identity = yield* StreamRequest.identify(deps.authorize, request, fields, personAccess("read:statuses"))
-    const from = yield* ResumableStream.cursorOf(
-      deps.resume,
-      request.headers["last-event-id"] ?? readCursor(fields).cursor
-    )
+    const { cursor, watch } = readQuery(fields)
+    const from = yield* ResumableStream.cursorOf(deps.resume, request.headers["last-event-id"] ?? cursor)
+    const watched = yield* Watching.keysOf(watch, identity.key?.app.id)
     const reading = ResumableStream.make(
       deps.resume,
       identity.account!,
@@ -131,6 +135,7 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
     yield* asConnected(deps, identity, (person) =>
       Effect.suspend(() => {
         const client = Streams.enter(deps.clients, response, person, identity, reading.wake)
+        for (const key of watched) Subscriptions.add(deps.clients.subscriptions, client, key)
         isIn()
         begin(response)
         return Effect.raceFirst(closed(deps.clients, response), reading.follow(from)).pipe(

@@ -113,6 +113,10 @@ const dataOf = ({ event, payload }: Frame): string => payload ?? (event === "fil
 export const serverSent = (frame: Frame): Buffer =>
   once(frame, "", () => Buffer.from(`event: ${frame.event}\ndata: ${dataOf(frame)}\n\n`))
 
+/** Returns the frame as an event of `/api/x/stream`, from one of the further streams that it watches. */
+export const watched = (frame: Frame, stream: string): Buffer =>
+  once(frame, `watched ${stream}`, () => Buffer.from(`event: watched\ndata: ${message(frame, stream).toString()}\n\n`))
+
 export const heartbeat = ":thump\n"
 
 export const pong = JSON.stringify({ event: "pong" })

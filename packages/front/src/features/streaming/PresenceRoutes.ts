@@ -6,8 +6,9 @@ import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { core, documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
-import { CursorQuery } from "./EventStreams.ts"
+import { ResumableQuery } from "./EventStreams.ts"
 import * as Presence from "./Presence.ts"
+import * as Watching from "./resumable/Watching.ts"
 
 interface Needs extends Presence.Needs {
   /** Default: only the people of this datacenter. */
@@ -64,14 +65,15 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(core(withRateClass("stream", stream)), {
     summary:
       "Home timeline and notifications as server-sent events. A client can resume on any front without gaps or repeats",
-    input: { schema: CursorQuery },
+    input: { schema: ResumableQuery },
     fields: {
       cursor:
-        "The id of the last event that the client received; the header `Last-Event-ID` works too. Without it, the stream begins now"
+        "The id of the last event that the client received; the header `Last-Event-ID` works too. Without it, the stream begins now",
+      watch: `Up to ${Watching.watchMax} further streams, each as ${Watching.forms}. Repeat it as \`watch[]\``
     },
     headers: { "Last-Event-ID": "The cursor, as browsers send it" },
     answer: Output.events(
-      "Events `update`, `status.update`, `delete` and `notification`, each with its cursor as `id`. An `id` without an event only moves the cursor"
+      "Events `update`, `status.update`, `delete` and `notification`, each with its cursor as `id`. An `id` without an event only moves the cursor. `watched` has no cursor, and its data is `{stream, event, payload}`, as on a WebSocket"
     )
   })
 ]

@@ -144,6 +144,7 @@ export const asSpelled = (key: string, tag: string): string =>
 /** Returns the stream's name in the client API, followed by its tag or id if it has one. */
 export const wireName = (key: string): ReadonlyArray<string> => {
   const name = nameOf(key)
+  if (key.startsWith("account:") || key.startsWith("thread:")) return key.split(":")
   if (name === "list" || name === "group") return [name, key.slice(name.length + 1)]
   if (name === "feed") return [name, ...Feeds.namesOf([key.slice(feedPrefix.length)])]
   return name === key ? [key] : [name, key.slice(name.length + 2)]

@@ -39,6 +39,7 @@ import * as EventRetries from "./EventRetries.ts"
 import * as EventStreams from "./EventStreams.ts"
 import type { Frame } from "./Frames.ts"
 import * as People from "./People.ts"
+import * as Watching from "./resumable/Watching.ts"
 import type * as StreamRequest from "./StreamRequest.ts"
 import type * as Streams from "./Streams.ts"
 import * as Subscriptions from "./Subscriptions.ts"
@@ -133,7 +134,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates, admis
       bufferMax: limits.socketBufferMax,
       run
     }
-    const lists = GroupStreams.addTo(ListStreams.make(forAccounts), forAccounts)
+    const lists = Watching.addTo(GroupStreams.addTo(ListStreams.make(forAccounts), forAccounts), forAccounts)
     const reactions = yield* ReactionStreams.make(forAccounts)
     const clients: Streams.Streams = {
       open,

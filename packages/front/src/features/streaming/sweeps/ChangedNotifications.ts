@@ -27,12 +27,11 @@ const take = <A>(from: Set<A>, count: number): Array<A> => {
   return taken
 }
 
-/** A resumable stream has only events with a cursor. */
 const clientsOf = ({ people }: Needs, account: bigint): ReadonlyArray<readonly [Client.Client, stream: string]> => {
   const person = people.byId.get(account)
   return (person === undefined ? [] : People.clientsOf(person)).flatMap((client) => {
     const stream = NotificationEvents.streamOf(client)
-    return stream === undefined || client.wake !== undefined ? [] : [[client, stream] as const]
+    return stream === undefined ? [] : [[client, stream] as const]
   })
 }
 
