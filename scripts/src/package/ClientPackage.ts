@@ -10,7 +10,7 @@ import ts from "typescript"
 import { writeClientTypes } from "./ClientTypes.ts"
 import { noticesOfClient } from "./Notices.ts"
 
-const entries = { index: "Main", server: "Server" }
+const entries = { index: "Main", server: "Server", testing: "Testing" }
 
 const exportOf = (name: keyof typeof entries) => ({ types: `./types/${entries[name]}.d.ts`, default: `./${name}.js` })
 
@@ -21,7 +21,12 @@ const manifest = {
   type: "module",
   sideEffects: false,
   engines: { node: ">=20.3" },
-  exports: { ".": exportOf("index"), "./server": exportOf("server"), "./package.json": "./package.json" }
+  exports: {
+    ".": exportOf("index"),
+    "./server": exportOf("server"),
+    "./testing": exportOf("testing"),
+    "./package.json": "./package.json"
+  }
 }
 
 /** Writes the declarations of the entries, and of the modules that they import. */
@@ -40,9 +45,10 @@ export const buildClient = async (root: string, folder = join(root, "dist/client
   writeDeclarations(source, join(folder, "types"))
   const { output } = await build({
     cwd: source,
-    input: { index: "src/Main.ts", server: "src/Server.ts" },
+    input: { index: "src/Main.ts", server: "src/Server.ts", testing: "src/Testing.ts" },
+    external: [/^node:/],
     platform: "browser",
-    // `server.js` then imports `index.js`, and there is no third file.
+    // The other entries then import `index.js`, which imports no file itself.
     preserveEntrySignatures: "allow-extension",
     output: { dir: folder, comments: false, minify: "dce-only" }
   })
