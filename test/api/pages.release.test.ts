@@ -44,7 +44,7 @@ const steps = {
 }
 
 /** They install from the package, so test/package follows them. */
-const installing = ["client.md", "example.md"]
+const installing = ["client.md", "example.md", "live-lists.md", "testing.md"]
 
 const makeReader = Effect.gen(function*() {
   const [DATA_DIR, folder, receiverPort] = [yield* Program.folder, yield* Program.folder, yield* findFreePort]

@@ -2,7 +2,7 @@
 import { assert } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect } from "effect"
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { chmodSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import sharp from "sharp"
 import * as Program from "../cluster/Program.ts"
@@ -40,9 +40,13 @@ posts[0]!.id satisfies number
 const tokenRoute = `
 const fetch = async (/** @type {string} */ path) => new Response(path === "/rookery-token" ? token : "")`
 
+const club = `
+const { id: clubId } = await rookery.post("/api/x/groups", { body: { username: "club", visibility: "private" } })`
+
 const ending = `
 while (home.getSnapshot().state !== "live") await new Promise((resolve) => setTimeout(resolve, 50))
-await app.as("42").publish({ status: "Live" })`
+await app.as("42").publish({ status: "Live" })
+await app.as("42").post("/api/v1/accounts/{id}/follow", { path: { id: accountRef("43") } })`
 
 export const followTheClientsPage = Effect.fnUntraced(function*(folder: string) {
   const [PORT, hookPort, project] = [`${yield* findFreePort}`, yield* findFreePort, yield* Program.folder]
@@ -74,11 +78,14 @@ export const followTheClientsPage = Effect.fnUntraced(function*(folder: string) 
 
   const js = (heading: string) => page.take(heading, "js")
   const start = [js("On your server"), js("In a browser"), tokenRoute, js("In a browser")]
-  const rest = ["Requests", "Posts and uploads", "Errors and retries", "Webhooks", "A live Home"].map(js)
-  writeFileSync(join(project, "program.js"), [...start, ...rest, ending].join("\n"))
-  writeFileSync(join(project, "Home.tsx"), page.take("A live Home", "tsx"))
+  const rest = ["Requests", "Posts and uploads", "Errors and retries", "Webhooks"].map(js)
+  const live = Manual.open(join(folder, "node_modules/rookery/docs/api/live-lists.md"))
+  const lists = ["Show a list", "Comments", "A group", "The bell"].map((heading) => live.take(heading, "js"))
+  writeFileSync(join(project, "program.js"), [...start, ...rest, club, ...lists, ending].join("\n"))
+  writeFileSync(join(project, "Home.tsx"), live.take("Show a list", "tsx"))
   writeFileSync(join(project, "typed.ts"), typed)
   page.assertAllTaken()
+  live.assertAllTaken()
   const picture = sharp({ create: { width: 64, height: 64, channels: 3, background: "teal" } })
   yield* Effect.promise(() => picture.toFile(join(project, "soup.png")))
 
@@ -91,7 +98,25 @@ export const followTheClientsPage = Effect.fnUntraced(function*(folder: string) 
   yield* terminal.run(`${tsc} ${options} program.js Home.tsx typed.ts`)
 
   const program = yield* terminal.start("node program.js")
-  for (const line of [/^42 1$/m, /follows grace/, /The post is gone/, /live \[\s+'<p>Live/, /msg_\d+ <p>Live/]) {
+  const lines = [/^42 1$/m, /follows grace/, /The post is gone/, /live \[\s+'<p>Live/, /msg_\d+ <p>Live/]
+  for (const line of [...lines, /^1 1 \[ '<p>Looks good/m, /^club \[ '<p>Soup on Friday/m, /follow by grace/]) {
     yield* program.says(line, PATIENCE_MS)
   }
+}, Effect.scoped)
+
+/** Runs the test from the page on testing, in a project whose environment names another database. */
+export const followThePageOnTesting = Effect.fnUntraced(function*(folder: string) {
+  const [project, TMPDIR] = [yield* Program.folder, yield* Program.folder]
+  // As root, PostgreSQL runs as another user.
+  chmodSync(TMPDIR, 0o755)
+  const page = Manual.open(join(folder, "node_modules/rookery/docs/api/testing.md"))
+  const terminal = yield* Terminal.open({ PATH: plainPath, TMPDIR, DATABASE_URL: "not for tests" }, { cwd: project })
+  yield* terminal.type(`echo '{ "type": "module" }' > package.json
+    npm install "./$(npm pack --silent '${folder}/node_modules/rookery/dist/client')"`)
+  symlinkSync(join(folder, "node_modules/rookery"), join(project, "node_modules/rookery"))
+  writeFileSync(join(project, "feed.test.js"), page.take("A throwaway server", "js"))
+  page.assertAllTaken()
+  const run = yield* terminal.start("node --test --test-reporter tap feed.test.js")
+  yield* run.says(/# pass 1\n# fail 0/, PATIENCE_MS)
+  assert.isEmpty(readdirSync(TMPDIR).filter((name) => name.startsWith("rookery")))
 }, Effect.scoped)

@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { ask } from "../cluster/One.ts"
-import { followTheClientsPage } from "./ClientGuide.ts"
+import { followTheClientsPage, followThePageOnTesting } from "./ClientGuide.ts"
 import { followTheGuide } from "./Guide.ts"
 import { INSTALL_MS, RUNNING, USE_MS, useFolder, useTarball } from "./Installation.ts"
 
@@ -14,6 +14,8 @@ describe("the tarball", () => {
   it.live("has an example that works as its guide says", () => followTheGuide(folder), INSTALL_MS)
 
   it.live("has a client library that works as its page says", () => followTheClientsPage(folder), INSTALL_MS)
+
+  it.live("starts a server for an app's test", () => followThePageOnTesting(folder), INSTALL_MS)
 
   it.live("runs the demo", () =>
     Effect.scoped(Effect.gen(function*() {

@@ -1,6 +1,8 @@
 /** The client: every route by its method and path, and what takes more than one request. */
 import type { MediaAttachment, Status } from "./Api.ts"
-import * as LiveTimeline from "./LiveTimeline.ts"
+import * as Changes from "./live/Changes.ts"
+import * as Live from "./live/Live.ts"
+import * as LiveLists from "./live/LiveLists.ts"
 import { RookeryError } from "./RookeryError.ts"
 import type * as Routes from "./Routes.ts"
 import * as Transport from "./Transport.ts"
@@ -14,7 +16,7 @@ type NewPost = Omit<Routes.Body<"post", "/api/v1/statuses">, "scheduled_at"> & {
 type UploadOptions = Omit<Routes.Body<"post", "/api/v2/media">, "file"> & Routes.CallOptions
 
 /** Each call returns the response's JSON, or rejects with a `RookeryError`. */
-export interface Client {
+export interface Client extends Live.LiveMethods {
   readonly get: Routes.Call<"get">
   readonly post: Routes.Call<"post">
   readonly put: Routes.Call<"put">
@@ -34,13 +36,6 @@ export interface Client {
   readonly publish: (post: NewPost, options?: Routes.CallOptions & Routes.KeyOptions) => Promise<Status>
   /** Uploads an attachment. For a video or an audio, it waits until the server has converted it. */
   readonly upload: (file: Blob, options?: UploadOptions) => Promise<MediaAttachment>
-  /** The home timeline as a list that stays up to date. It connects when it gets its first subscriber. */
-  readonly liveHome: (options?: LiveTimeline.LiveOptions) => LiveTimeline.LiveTimeline
-  /** The same for one of the app's feeds. Its stream has no cursor, so the list is reloaded after a disconnect. */
-  readonly liveFeed: (
-    name: string,
-    options?: Omit<LiveTimeline.LiveOptions, "onNotification">
-  ) => LiveTimeline.LiveTimeline
 }
 
 const conversionPollMillis = 1_000
@@ -48,12 +43,14 @@ const conversionMillisMax = 1_800_000
 
 export const createClient = (options: Transport.ClientOptions): Client => {
   const send = Transport.make(options)
-  /** The live timelines that have subscribers. */
-  const watchers = new Set<LiveTimeline.OnWrite>()
+  const { host, onWrite } = LiveLists.make(send, options.liveRequestsPerMinute)
 
   const call = (method: Routes.Method) => async (route: string, input?: Transport.Sent): Promise<unknown> => {
-    const { data } = await send(method, route, input)
-    if (method !== "get") watchers.forEach((onWrite) => onWrite(method, route, data))
+    const { data } = await send(method, route, input).catch((error) => {
+      if (method !== "get") onWrite(Changes.afterFailedWrite(error))
+      throw error
+    })
+    if (method !== "get") onWrite(Changes.afterWrite(method, route, data))
     return data
   }
 
@@ -91,8 +88,6 @@ export const createClient = (options: Transport.ClientOptions): Client => {
     return await client.post("/api/v1/statuses", { ...how, body }) as Status
   }
 
-  const rereadsPosts = options.headers?.[Transport.externalIdsHeader] === "true"
-
   const client = {
     get: call("get"),
     post: call("post"),
@@ -103,8 +98,11 @@ export const createClient = (options: Transport.ClientOptions): Client => {
     items,
     publish,
     upload,
-    liveHome: (live = {}) => LiveTimeline.make(send, watchers, undefined, live),
-    liveFeed: (name, live = {}) => LiveTimeline.make(send, watchers, { name, rereadsPosts }, live)
+    ...Live.make(
+      host,
+      options.headers?.[Transport.externalIdsHeader] === "true",
+      (id) => client.post("/api/v1/markers", { body: { notifications: { last_read_id: id } } })
+    )
   } as Client
   return client
 }

@@ -14,6 +14,8 @@ export interface ClientOptions {
   retries?: number
   /** The time limit of one attempt. Default: 30 seconds. An upload gets at least 10 minutes. */
   timeoutMillis?: number
+  /** How many requests a minute the live lists may send on average, to stay up to date. Default: 30. */
+  liveRequestsPerMinute?: number
   /** Headers for every request. */
   headers?: Record<string, string>
   /** Replaces the global `fetch`. */

@@ -22,6 +22,9 @@ const setUp = async (ids, options = {}) => {
     open: 0,
     refusal: undefined,
     hold: Promise.resolve(),
+    reads: 0,
+    fields: {},
+    onWrite: () => Response.json({}),
     headers: {},
     stream: undefined
   }
@@ -34,12 +37,16 @@ const setUp = async (ids, options = {}) => {
       server.open++
       return new Response(new ReadableStream({ start: (one) => server.stream = one, cancel: () => void server.open-- }))
     }
+    if (request.method !== "GET") return server.onWrite()
+    server.reads++
+    const { fields } = server
     const page = server.ids.filter((id) => id < Number(query.get("max_id") ?? Infinity)).slice(0, +query.get("limit"))
     await server.hold
     const link = page.length > 0 && { link: `<https://rookery.example/?max_id=${page.at(-1)}>; rel="next"` }
-    return Response.json(page.map((id) => postOf(id)), { headers: { ...server.headers, ...link } })
+    return Response.json(page.map((id) => postOf(id, fields)), { headers: { ...server.headers, ...link } })
   }
-  const home = createClient({ url: "https://rookery.example", fetch }).liveHome({ pageSize: 2, ...options })
+  const client = createClient({ url: "https://rookery.example", fetch })
+  const home = client.liveHome({ pageSize: 2, ...options })
   const write = (text) => server.stream.enqueue(new TextEncoder().encode(text))
   const unsubscribe = home.subscribe(() => {})
   onTestFinished(unsubscribe)
@@ -48,6 +55,7 @@ const setUp = async (ids, options = {}) => {
   await pass()
   return {
     server,
+    client,
     home,
     write,
     unsubscribe,
@@ -118,10 +126,8 @@ it("drops within a minute what has left the timeline without an event, but trust
   server.headers = {}
   await emit("update", postOf(10))
   await pass(60_000)
-  shows(9)
-  assert.strictEqual(home.getSnapshot().posts[0], kept)
-  await home.loadMore()
   shows(9, 6)
+  assert.strictEqual(home.getSnapshot().posts[0], kept)
 })
 
 it("holds no more than its limit, and pages without a gap when there is room again", async () => {
@@ -175,4 +181,56 @@ it("stays live when the server ends a stream, as for an expired token, and shows
   }
   assert.deepStrictEqual(server.cursors, [null, "first", "first", null])
   assert.deepStrictEqual(seen, [["reconnecting", undefined], ["live", undefined]])
+})
+
+it("has the counts within a minute, but keeps its posts while the server lacks the reader's likes", async () => {
+  const { home, server } = await setUp([9, 8])
+  await pass(40_000)
+  for (const [count, headers, shown] of [[1, {}, 1], [2, { "x-rookery-degraded": "database" }, 1], [3, {}, 3]]) {
+    Object.assign(server, { fields: { favourites_count: count }, headers })
+    await pass(46_000)
+    assert.strictEqual(home.getSnapshot().posts[1].favourites_count, shown)
+  }
+})
+
+it("reads again after any write but a like, also after one without a response", async () => {
+  const { client, server, shows } = await setUp([9, 8])
+  const writes = async (path, onWrite, ids, ...shown) => {
+    Object.assign(server, { ids, onWrite })
+    await Promise.allSettled([client.post(path)])
+    await pass()
+    shows(...shown)
+  }
+  await writes("/api/v1/statuses/9/favourite", () => Response.json(postOf(9)), [7, 6], 9, 8)
+  await writes("/api/x/invalid", () => Response.json({}, { status: 422 }), [7, 6], 9, 8)
+  await writes("/api/x/of/a/later/version", () => Response.json({}), [7, 6], 7, 6)
+  await writes("/api/x/lost", () => Promise.reject(new Error("lost")), [5, 4], 5, 4)
+  assert.lengthOf(server.cursors, 1)
+})
+
+it("keeps a like that has overtaken a read", async () => {
+  const { client, home, server } = await setUp([9, 8])
+  const { promise, resolve } = Promise.withResolvers()
+  Object.assign(server, { hold: promise, onWrite: () => Response.json(postOf(9, { favourited: true })) })
+  home.reload()
+  await pass()
+  await client.post("/api/v1/statuses/{id}/favourite", { path: { id: "9" } })
+  assert.isTrue(home.getSnapshot().posts[0].favourited)
+  resolve()
+  await pass()
+  assert.isTrue(home.getSnapshot().posts[0].favourited)
+})
+
+it("shares one connection and one rate limit among many lists, and reads each of them in a flood", async () => {
+  const { client, server, write } = await setUp([9, 8])
+  const lists = Array.from({ length: 20 }, () => client.liveHome({ pageSize: 2 }))
+  for (const list of lists) onTestFinished(list.subscribe(() => {}))
+  for (let second = 0; second < 300; second++) {
+    if (second === 200) server.fields = { favourites_count: 1 }
+    write("event: of.a.later.version\ndata: {}\n\n")
+    await pass(1_000)
+  }
+  assert.lengthOf(server.cursors, 1)
+  assert.isAtMost(server.reads, 240)
+  for (const list of lists) assert.strictEqual(list.getSnapshot().posts[0].favourites_count, 1)
 })

@@ -1,7 +1,7 @@
 /** Reads the server-sent events of one connection. */
 import { createParser, type EventSourceMessage } from "eventsource-parser"
-import { RookeryError } from "./RookeryError.ts"
-import { orAborted } from "./Waiting.ts"
+import { RookeryError } from "../RookeryError.ts"
+import { orAborted } from "../Waiting.ts"
 
 /** The events that have arrived together, and the cursor after them. */
 export interface Batch {
