@@ -11,7 +11,7 @@ import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { query } from "../datacenters/inProcess/People.ts"
 import { until } from "../datacenters/People.ts"
 import * as Apps from "./AppClient.ts"
-import { exportFrom, follow, importInto, like, linesOf } from "./Data.ts"
+import { exportFrom, follow, importInto, like, linesOf, person } from "./Data.ts"
 
 const crowd = Number(process.env["ROOKERY_FIRST_USES"] ?? 120)
 /** All cells share this process, and with many more their requests to each other would time out. */
@@ -283,6 +283,20 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
 })
 
 /** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */
+const fullBatches = Effect.fnUntraced(function*({ all }: Site) {
+  // The other cells commit once for each request, whose size is limited too.
+  const commits = Effect.map(query(all[0]!, "SELECT sum(next_line)::int AS n FROM imports"), ([row]) => row.n)
+  const ids = Array.from({ length: 45 }, (_, n) => `baker${n}`)
+  yield* importInto(all[0]!, linesOf(ids.map((id) => person(id))))
+  const before = yield* commits
+  // More than one batch in all, but less than one for each cell.
+  const follows = ids.flatMap((followee) =>
+    ids.slice(0, 25).filter((id) => id !== followee).map((id) => follow(id, followee))
+  )
+  assert.strictEqual((yield* importInto(all[0]!, linesOf(follows))).follows.written, 1_100)
+  assert.strictEqual(yield* commits, before + 1)
+})
+
 const ownIds = Effect.fnUntraced(function*({ all: cells, app, as, clients, network }: Site) {
   const archiving = cells[1]!.run(Archive.step(Snowflake.floorAt(Date.now())))
   yield* Effect.repeat(archiving, { until: ({ did }) => did === "idle", schedule: Schedule.spaced(20), times: 500 })
@@ -367,6 +381,7 @@ it.live("an app's keys, ids, webhooks and imports span the cells", () =>
     const receiver = yield* requests(site)
     yield* site.onlyOpen(0, 1, 2)
     yield* anImport(site, receiver)
+    yield* fullBatches(site)
     yield* ownIds(site)
     yield* firstUses(site)
     yield* endings(site)

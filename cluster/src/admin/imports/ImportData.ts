@@ -59,8 +59,8 @@ export const plurals: Record<Staging.Kind, string> = {
   mute: "mutes"
 }
 
-/** Lines in one transaction. New posts of their authors wait for it. */
-const BATCH = 1_000
+/** Bounds the lines in memory. */
+const JOINED_BATCHES_MAX = 8
 const LINES_SHOWN = 10
 
 /** Returns the other cells for an import of the app, whose option is `spreads`. Undefined without a site. */
@@ -83,6 +83,16 @@ interface Run {
 const ahead = <A, E, R>(batches: Stream.Stream<A, E, R>): Stream.Stream<A, E, R> =>
   Stream.buffer(batches, { capacity: 1 })
 
+/**
+ * Joins batches, so that each cell gets a full one. A cell sends the rows of a batch on to all other cells, and a message
+ * with few rows costs nearly as much as a full one.
+ */
+const forCells = <A, E>(
+  site: Site | undefined,
+  batches: Stream.Stream<ReadonlyArray<A>, E>
+): Stream.Stream<ReadonlyArray<A>, E> =>
+  Stream.map(Stream.grouped(batches, Math.min(site?.cells ?? 1, JOINED_BATCHES_MAX)), (some) => some.flat())
+
 export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" | "export") {
   const app = yield* (yield* AppStore).find(name)
   if (app === undefined) return yield* new AdminError({ message: `there is no app "${name}"; see "rookery apps"` })
@@ -97,7 +107,7 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, run: Run) {
   const { options: { file }, rules } = run
   const format = yield* attempt(file.path, () => Formats.byContent(file))
   const lines = Stream.fromAsyncIterable(
-    Formats.formats[format].batchesOf(file, BATCH),
+    Formats.formats[format].batchesOf(file, ImportWriter.batchSize),
     (cause) => cannotRead(file.path, cause)
   )
   // Printed after the progress bar. Only the last line can have one.
@@ -278,7 +288,7 @@ export const importData = Effect.fnUntraced(
       yield* findApp(options.app, "import"),
       yield* ImportPeople.make(importAccounts)
     ]
-    const staging = yield* Staging.make(app, BATCH, options.keepOrphans)
+    const staging = yield* Staging.make(app, ImportWriter.batchSize, options.keepOrphans)
     if (staging === undefined) return yield* new AdminError({ message: "another import is running; wait for its end" })
     // The id has the database's time, and a machine number of this datacenter.
     const start = yield* people.ids.mint
@@ -326,7 +336,7 @@ export const importData = Effect.fnUntraced(
     const follows = yield* writeAll(
       "follows",
       counts.follow,
-      staging.pairs("follow"),
+      forCells(site, staging.pairs("follow")),
       (batch) => Effect.map(writer.follows(edgesOf(batch)), tally("follow"))
     )
     const feeds = yield* writeAll(
@@ -337,7 +347,10 @@ export const importData = Effect.fnUntraced(
     )
     yield* AuthorMode.promoteCrowded(options.threshold)
     const prepared = ahead(
-      Stream.flatMap(staging.posts, (batch) => Stream.fromIterable(PictureImport.split(postsOf(run, batch))))
+      Stream.flatMap(
+        forCells(site, staging.posts),
+        (batch) => Stream.fromIterable(PictureImport.split(postsOf(run, batch)))
+      )
     )
     const posts = yield* writeAll(
       "posts",
@@ -348,7 +361,7 @@ export const importData = Effect.fnUntraced(
     const reposts = yield* writeAll(
       "reposts",
       counts.repost,
-      staging.acts("repost"),
+      forCells(site, staging.acts("repost")),
       (batch) => Effect.map(Effect.flatMap(actsOf(writer, batch), writer.reposts), tally("repost"))
     )
     // Also if no post was new, since an earlier run may have ended before this step.
@@ -356,7 +369,7 @@ export const importData = Effect.fnUntraced(
     const likes = yield* writeAll(
       "likes",
       counts.like,
-      staging.acts("like"),
+      forCells(site, staging.acts("like")),
       (batch) => Effect.map(Effect.flatMap(actsOf(writer, batch), writer.likes), tally("like"))
     )
     const hide = (kind: "block" | "mute") =>

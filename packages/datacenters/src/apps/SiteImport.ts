@@ -6,9 +6,9 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as ImportLikes from "@rookery/store/imports/ImportLikes"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
-import type { Site, Write, Writer } from "@rookery/store/imports/ImportWriter"
+import { batchSize, type Site, type Write, type Writer } from "@rookery/store/imports/ImportWriter"
 import type { ImportingApp, Limited } from "@rookery/store/imports/ImportWrites"
-import { Effect, Schedule } from "effect"
+import { Array as Arrays, Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import { answer, ask, commandMillis } from "../links/DatacenterCalls.ts"
@@ -77,12 +77,17 @@ const makeCalls = <E>(topology: Topology.Linked, app: ImportingApp, explain: (er
     const asking = Effect.forEach(parts, (items) => ask(topology, cell, kind, { app: app.id, items }, millis))
     return Effect.mapError(asking, explain)
   },
-  /** Runs `write` for the items of each cell, for all cells at once. */
+  /** Runs `write` for the items of each cell, for all cells at once. A cell gets one batch after the other. */
   byCell: <T, A>(
     all: ReadonlyArray<T>,
     cellOf: (item: T, index: number) => number,
     write: (cell: number, items: ReadonlyArray<T>) => Write<A, E>
-  ) => Effect.forEach(Map.groupBy(all, cellOf), ([cell, items]) => write(cell, items), { concurrency: "unbounded" })
+  ) =>
+    Effect.forEach(
+      Map.groupBy(all, cellOf),
+      ([cell, items]) => Effect.forEach(Arrays.chunksOf(items, batchSize), (batch) => write(cell, batch)),
+      { concurrency: "unbounded" }
+    ).pipe(Effect.map(Arrays.flatten))
 })
 
 /** `spreads` is the app's option, and null if it was never on. `explain` makes the command's error. */
@@ -258,6 +263,7 @@ export const make = Effect.fnUntraced(
     })
 
     const site: Site<E> = {
+      cells: spreads ? 1 + others.length : 1,
       around,
       postsElsewhere: (ids) => findIn(others, ids.map((externalId) => ({ externalId, author: null }))),
       awaitPeople: Effect.fnUntraced(function*(ids) {

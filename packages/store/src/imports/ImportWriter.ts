@@ -19,6 +19,9 @@ import * as ImportPosts from "./ImportPosts.ts"
 import * as ImportReposts from "./ImportReposts.ts"
 import * as ImportWrites from "./ImportWrites.ts"
 
+/** Lines in one transaction. New posts of their authors wait for it. */
+export const batchSize = 1_000
+
 export interface Person extends Omit<ImportWrites.NewPerson, "account"> {
   readonly username: string
   /** In milliseconds since 1970. */
@@ -48,6 +51,8 @@ export interface Writer<E> {
 
 /** Port: the cells of the site, for an import in one of them. */
 export interface Site<E> {
+  /** The number of cells over which the app's new people are spread. */
+  readonly cells: number
   /** Returns a writer that gives each row to the cell that owns it. */
   readonly around: (here: Writer<E>) => Writer<E>
   /** Returns the posts of other cells with these ids of the app. */
