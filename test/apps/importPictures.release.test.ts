@@ -126,7 +126,7 @@ it.live(
 
       const [ownRepost, secret, soup, early] = yield* statusesOf("bob")
       assert.deepInclude(ownRepost, { visibility: "private", created_at: "2023-01-01T00:00:00.000Z" })
-      assert.deepInclude(early, { visibility: "unlisted", created_at: "2020-01-01T00:00:00.000Z" })
+      assert.deepInclude(early, { visibility: "unlisted", created_at: "2020-01-01T00:00:01.000Z" })
       assert.deepInclude(soup, { edited_at: null, created_at: "2021-01-01T00:00:00.000Z" })
       assert.deepStrictEqual(soup.media_attachments.map(({ description }) => description), ["A soup", null])
       assert.strictEqual(yield* load(1, soup.media_attachments[0].url), "200 image/jpeg")

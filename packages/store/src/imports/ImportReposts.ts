@@ -30,9 +30,10 @@ export const write = Effect.fnUntraced(function*(
   const accounts = int8s(reposts.map(({ account }) => account))
   // Publishing takes the same locks in the same order: authors, then posts.
   yield* sql`SELECT FROM authors WHERE account = ANY(${accounts}) ORDER BY account FOR UPDATE`
-  const timeOf = ({ at, post }: EarlierRepost): number => Math.max(at, PastIds.millisOf(post))
+  // Ids of one time sort by their machines, so only a later time puts a repost after its post.
+  const timeOf = ({ at, post }: EarlierRepost): number => Math.max(at, PastIds.after(post))
   const times = reposts.map(timeOf)
-  const ids = yield* freeIds(sql, reposts, (repost) => propose(timeOf(repost), repost.account, repost.post))
+  const ids = yield* freeIds(sql, reposts, (repost) => propose(timeOf(repost), repost.account))
   const [written] = yield* sql<Limited>`
     WITH candidate AS MATERIALIZED (
       SELECT c.id, c.author, c.post, c.at, a.no, ${sql.literal(mayRepost)} AS is_allowed,
