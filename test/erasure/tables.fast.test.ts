@@ -1,6 +1,7 @@
 /** A new table or column fails here until the catalogue has it, and erasure and moves do what that says (I22). */
 import { assert, inject, it } from "@effect/vitest"
 import * as OwnData from "@rookery/datacenters/moves/OwnData"
+import * as SplitRules from "@rookery/datacenters/split/data/Rules"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
 import * as Catalog from "@rookery/store/catalog/Catalog"
@@ -113,6 +114,12 @@ it("a table of an account's rows says what a move does with them, unless the new
     private_mentions readers sign_up_decisions`
   assert.includeMembers(Catalog.wordsOf(fresh), withoutRule.map(({ name }) => name))
 })
+
+it.live("every table has a rule for a split", () =>
+  Effect.gen(function*() {
+    const rules = yield* SqlClient.SqlClient.use(SplitRules.read)
+    assert.deepStrictEqual(rules.filter(({ split }) => split === undefined), [], "see `split` in catalog/Table.ts")
+  }).pipe(Effect.provide(database)))
 
 it("the manual names each exception to erasure", () => {
   const manual = readFileSync(new URL("../../docs/community/deletion.md", import.meta.url), "utf8")

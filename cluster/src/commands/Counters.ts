@@ -1,4 +1,5 @@
 /** `rookery counters …` */
+import { sweepProgress } from "@rookery/datacenters/split/data/Progress"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Console, Effect, Stream } from "effect"
 import { Command } from "effect/cli"
@@ -10,6 +11,12 @@ import { withSteps } from "../admin/ProgressBar.ts"
 const SHOWN_MAX = 50
 
 const run = Effect.fnUntraced(function*(repair: boolean) {
+  if ((yield* sweepProgress) !== undefined) {
+    return yield* new AdminError({
+      message:
+        "the sweep after a split is still separating the counters: wait until `rookery datacenters status` shows no sweep"
+    })
+  }
   const shown: Array<string> = []
   let total = 0
   yield* withSteps((onStep) =>

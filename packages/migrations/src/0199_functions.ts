@@ -173,6 +173,26 @@ BEGIN
   IF written < wanted THEN RAISE serialization_failure USING MESSAGE = 'another transaction has changed a row'; END IF;
   RETURN true;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION count_reaction()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM move_reaction(coalesce(NEW.post_id, OLD.post_id), OLD.emoji, NEW.emoji);
+  IF TG_OP = 'UPDATE' AND current_setting('rookery.quiet', true) IS DISTINCT FROM 'on' THEN
+    WITH changed AS (
+      -- A like from before a split may have no record yet.
+      INSERT INTO remote_likes AS r (account, post_id, version, active, emoji)
+      SELECT NEW.account, NEW.post_id, nextval('gossip_versions'), true, NEW.emoji WHERE is_remote(NEW.post_id)
+      ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, emoji = excluded.emoji RETURNING r
+    )
+    INSERT INTO gossip_outbox (destination, kind, key, payload)
+    SELECT home_of(NEW.post_id), 8, NEW.account, gossip_like(r) FROM changed WHERE home_of(NEW.post_id) IS NOT NULL;
+    PERFORM queue_webhooks('favourite.updated', false, NEW.account, NEW.post_id)
+    WHERE current_setting('rookery.importing', true) IS DISTINCT FROM 'on';
+  END IF;
+  RETURN NULL;
+END $function$`,
   `CREATE OR REPLACE FUNCTION crowd_allowance(receiver bigint, in_review boolean DEFAULT false)
  RETURNS integer
  LANGUAGE plpgsql
@@ -292,6 +312,27 @@ BEGIN
       THEN 1 ELSE 2 END INTO new_verdict
   FROM accounts a WHERE a.id = e;
   PERFORM gossip_answered(f, e, coalesce(new_verdict, 3)::smallint);
+END $function$`,
+  `CREATE OR REPLACE FUNCTION gossip_edge_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  before boolean := TG_OP <> 'INSERT' AND OLD.active;
+  after boolean := TG_OP <> 'DELETE' AND NEW.active;
+  f bigint := CASE WHEN TG_OP = 'DELETE' THEN OLD.follower ELSE NEW.follower END;
+  e bigint := CASE WHEN TG_OP = 'DELETE' THEN OLD.followee ELSE NEW.followee END;
+BEGIN
+  IF before = after OR is_remote(f) = is_remote(e) THEN RETURN NULL; END IF;
+  -- A follow from before a split has no record until the sweep reaches it. Both halves derive this one (split/data/Relations.ts).
+  IF before AND EXISTS (SELECT FROM split_sweep) THEN
+    INSERT INTO remote_follows (follower, followee, version, active, answer_version, verdict)
+    VALUES (f, e, 1, true, 1, 2) ON CONFLICT DO NOTHING;
+  END IF;
+  IF is_remote(e) THEN PERFORM gossip_follow_changed(f, e, after, false);
+  ELSE PERFORM gossip_answered(f, e, CASE WHEN after THEN 2 ELSE 3 END::smallint);
+  END IF;
+  RETURN NULL;
 END $function$`,
   `CREATE OR REPLACE FUNCTION gossip_enable(names text[], me smallint, machines smallint[], former jsonb)
  RETURNS void

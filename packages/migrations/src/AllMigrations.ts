@@ -4,6 +4,7 @@ import m0177_deleted_and_moved_accounts from "./0177_deleted_and_moved_accounts.
 import m0185_ended_relations from "./0185_ended_relations.ts"
 import m0186_left_chats from "./0186_left_chats.ts"
 import m0187_audiences from "./0187_audiences.ts"
+import m0188_split_sweep from "./0188_split_sweep.ts"
 import m0199_functions from "./0199_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
 import m0002_follows from "./released/0002_follows.ts"
@@ -296,5 +297,6 @@ export const migrations = {
   "0185_ended_relations": m0185_ended_relations,
   "0186_left_chats": m0186_left_chats,
   "0187_audiences": m0187_audiences,
+  "0188_split_sweep": m0188_split_sweep,
   "0199_functions": m0199_functions
 }

@@ -152,6 +152,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "gossip-backlog": "measures unsent changes",
     "gossip-tombstones": "deletes expired tombstones",
     "remote-expiry": "deletes expired remote posts",
+    "split-sweep": "sheds the other half's data after a split",
     "remote-backfill": "fetches posts after a new follow",
     "remote-markings": "notifies of an important post once the post has arrived",
     "remote-account-ranks": "copies counters of remote accounts",

@@ -11,6 +11,8 @@ import * as Probes from "@rookery/datacenters/links/Probes"
 import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
 import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
 import * as RemotePosts from "@rookery/datacenters/posts/RemotePosts"
+import { convertHalf } from "@rookery/datacenters/split/data/Convert"
+import * as Hold from "@rookery/datacenters/split/Hold"
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 import type { Settings } from "@rookery/entities/Settings"
 import { none as noRemotePosts } from "@rookery/front/read/RemotePosts"
@@ -30,6 +32,8 @@ export interface Options {
   readonly datacenters: number
   /** Makes them the cells of a site, with room for one more: see `addCell`. */
   readonly site?: string
+  /** Leaves room for one more datacenter without a site: see `split`. */
+  readonly hasRoom?: boolean
   readonly settings?: Partial<Settings>
   /** The machine numbers of a datacenter's new accounts. Default: that of its process. */
   readonly accountMachines?: (datacenter: number) => ReadonlyArray<number>
@@ -77,6 +81,8 @@ export interface Datacenter {
    * Copies the database, with a short stop. Returns an effect that stops the datacenter, and leaves it only this copy.
    */
   readonly backUp: Effect.Effect<Effect.Effect<void, unknown>, unknown>
+  /** Copies the database of a stopped datacenter, and returns the URL of the copy. */
+  readonly copy: Effect.Effect<string, unknown>
   /** Runs an operator's command with its own connections, also while the datacenter is stopped. */
   readonly command: <A>(
     run: (context: GossipContext.GossipContext) => Effect.Effect<A, unknown, CommandServices>
@@ -92,6 +98,8 @@ export interface Deployment {
   readonly network: Network.Network
   /** With a site, and only once. Running datacenters learn of the cell in place, and stopped ones when they start. */
   readonly addCell: Effect.Effect<Datacenter, unknown>
+  /** In place of `addCell`: gives these account machines to a new half, and starts both. No message may be under way. */
+  readonly split: (whole: Datacenter, machines: ReadonlyArray<number>) => Effect.Effect<Datacenter, unknown>
 }
 
 interface Plan {
@@ -100,17 +108,20 @@ interface Plan {
   readonly names: ReadonlyArray<string>
   /** How many of them the topology has. */
   count: number
+  /** If the last datacenter has come from a split. */
+  splitFrom?: Datacenters.SplitFrom
   readonly network: Network.Network
   readonly random: Seeded.Seeded
 }
 
-const topology = ({ count, names, options }: Plan): ReadonlyArray<Datacenters.Datacenter> => {
+const topology = ({ count, names, options, splitFrom }: Plan): ReadonlyArray<Datacenters.Datacenter> => {
   const slots = UsernameSlots.rangesOf(Array.from({ length: options.datacenters }))
   return names.slice(0, count).map((name, i) => ({
     name,
     site: options.site,
     machines: { first: machinesEach(names) * i, last: machinesEach(names) * (i + 1) - 1 },
-    slots: slots[i] ?? []
+    slots: slots[i] ?? [],
+    splitFrom: i === options.datacenters ? splitFrom : undefined
   }))
 }
 
@@ -198,9 +209,9 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
   })
 
 /** Makes a datacenter that uses a new machine number after each start. */
-const makeOne = (plan: Plan, name: string, number: number) =>
+const makeOne = (plan: Plan, name: string, number: number, givenUrl?: string) =>
   Effect.gen(function*() {
-    let databaseUrl = yield* TestCluster.database(plan.options.postgresUrl)
+    let databaseUrl = givenUrl ?? (yield* TestCluster.database(plan.options.postgresUrl))
     const { delayMillisMax = 0, duplicateShare = 0, lostAnswerShare = 0 } = plan.options
     const of = {
       number,
@@ -230,9 +241,10 @@ const makeOne = (plan: Plan, name: string, number: number) =>
         running = undefined
         return ending
       }),
+      copy: Effect.suspend(() => Scope.provide(TestDatabase.copy(plan.options.postgresUrl, databaseUrl), scope)),
       backUp: Effect.gen(function*() {
         yield* datacenter.stop
-        const copy = yield* Scope.provide(TestDatabase.copy(plan.options.postgresUrl, databaseUrl), scope)
+        const copy = yield* datacenter.copy
         yield* datacenter.start
         return Effect.map(Effect.andThen(datacenter.stop, plan.network.wipe(name)), () => void (databaseUrl = copy))
       }),
@@ -258,7 +270,7 @@ const makeOne = (plan: Plan, name: string, number: number) =>
 export const make = (options: Options) =>
   Effect.gen(function*() {
     const names = Array.from(
-      { length: options.datacenters + (options.site === undefined ? 0 : 1) },
+      { length: options.datacenters + (options.site === undefined && options.hasRoom !== true ? 0 : 1) },
       (_, i) => wellKnown[i] ?? `dc${i + 1}`
     )
     const network = yield* options.network?.(names) ?? Effect.succeed(Network.inMemory(names))
@@ -267,15 +279,35 @@ export const make = (options: Options) =>
       names.slice(0, plan.count),
       (name, i) => makeOne(plan, name, i)
     )
-    const addCell = Effect.gen(function*() {
-      const number = plan.count++
+    const scope = yield* Effect.scope
+    const startLast = Effect.fnUntraced(function*(databaseUrl?: string) {
+      const number = plan.count - 1
       const entries = topology(plan)
       for (const { name, run, running } of all.filter((one) => one.running() !== undefined)) {
         yield* run(GossipStore.enable(Datacenters.make(entries, name)))
         yield* Datacenters.add(running()!.replication.datacenters, entries[number]!)
       }
-      all.push(yield* makeOne(plan, names[number]!, number))
+      all.push(yield* makeOne(plan, names[number]!, number, databaseUrl))
       return all[number]!
-    }).pipe(Scope.provide(yield* Effect.scope))
-    return { all, network, addCell, isSparse: isSparse(options) } satisfies Deployment
+    }, Scope.provide(scope))
+    const addCell = Effect.suspend(() => (plan.count++, startLast()))
+    const split: Deployment["split"] = Effect.fnUntraced(function*(whole, machines) {
+      const [from, to] = [whole.name, names[plan.count]!]
+      const thirds = all.filter((one) => one !== whole)
+      for (const { run } of thirds) yield* run(Effect.flatMap(Hold.make, (hold) => hold.begin(from, to)))
+      yield* whole.stop
+      for (const { name } of all) yield* network.wipe(name)
+      const copy = yield* whole.copy
+      const number = plan.count++
+      plan.splitFrom = Datacenters.splitFrom(from, machines)
+      yield* convertHalf({ datacenters: Datacenters.make(topology(plan), to), other: whole.number, isNew: true }).pipe(
+        Effect.provide(TestCluster.withoutActors(copy), { local: true })
+      )
+      yield* whole.command(({ datacenters }) => convertHalf({ datacenters, other: number, isNew: false }))
+      const half = yield* startLast(copy)
+      yield* whole.start
+      for (const { run } of thirds) yield* run(Effect.flatMap(Hold.make, (hold) => hold.end(from, to)))
+      return half
+    })
+    return { all, network, addCell, split, isSparse: isSparse(options) } satisfies Deployment
   })

@@ -9,6 +9,7 @@ import * as Channels from "../inProcess/Channels.ts"
 import * as Deployment from "../inProcess/Deployment.ts"
 import * as Fronts from "../inProcess/Fronts.ts"
 import * as People from "../People.ts"
+import * as Machines from "../splitData/Machines.ts"
 
 /** Every private text has this word. */
 export const secret = "xyzzyplugh"
@@ -27,14 +28,18 @@ export const switchRuleOff = (cell) =>
 export const holds = (cell, condition) =>
   People.until(`${cell.name}: ${condition}`, rows(cell, `SELECT WHERE ${condition}`), ({ length }) => length > 0)
 
-export const start = Effect.fnUntraced(function*({ rowMillis = week, datacenters = 3, ...options } = {}) {
-  const channels = Channels.make()
+/** With `isSplitLater`, `east` has the people of `south` until `split` is called. */
+export const start = Effect.fnUntraced(function*(
+  { rowMillis = week, isSplitLater = false, datacenters = isSplitLater ? 2 : 3, ...options } = {}
+) {
+  const [channels, machines] = [Channels.make(), Machines.make()]
   const deployment = yield* Deployment.make({
     postgresUrl: inject("postgresUrl"),
     seed: 1,
     datacenters,
     network: channels.network,
     gossip: { rowMillis },
+    ...isSplitLater && { hasRoom: true, accountMachines: machines.of },
     ...options
   })
   const { all, network } = deployment
@@ -47,12 +52,26 @@ export const start = Effect.fnUntraced(function*({ rowMillis = week, datacenters
   yield* everywhere(`(SELECT count(*) FROM datacenter_levels) = ${datacenters - 1}`)
 
   let count = 0
+  const [east, west, south = { name: "south" }] = all
+  /** Runs something that makes an account or a group for this cell. */
+  const placing = (cell, effect) => machines.placing(cell === south, effect)
   const join = Effect.fnUntraced(function*(cell, role?) {
-    const name = `${cell.name}${++count}`
-    const person = yield* People.soon(`${name} signs up`, People.signUp(urls.get(cell), name))
+    const [name, host] = [`${cell.name}${++count}`, urls.has(cell) ? cell : east]
+    const person = yield* placing(cell, People.soon(`${name} signs up`, People.signUp(urls.get(host), name)))
     if (role === undefined) return clientOf(person)
-    yield* cell.run(Accounts.setRole(name, role))
-    return clientOf({ ...person, token: yield* cell.run(Accounts.token(name, "")) })
+    yield* host.run(Accounts.setRole(name, role))
+    return clientOf({ ...person, token: yield* host.run(Accounts.token(name, "")) })
+  })
+
+  /** Splits `east`, and gives these people their new fronts. All must have settled. */
+  const split = Effect.fnUntraced(function*(people) {
+    all[2] = Object.assign(south, yield* deployment.split(east, machines.handOver()))
+    for (const cell of [east, south]) yield* serve(cell)
+    for (const person of people) {
+      const cell = all.find(({ name }) => person.name.startsWith(name))
+      Object.assign(person, clientOf({ ...person, frontsUrl: urls.get(cell) }))
+    }
+    yield* everywhere("(SELECT count(*) FROM datacenter_levels) = 2")
   })
 
   /** Waits until all changes are sent, applied and delivered, and all tables are copied. */
@@ -77,9 +96,20 @@ export const start = Effect.fnUntraced(function*({ rowMillis = week, datacenters
     yield* everywhere(queues.map((table) => `NOT EXISTS (SELECT FROM ${table})`).join(" AND "))
   })
 
-  const [east, west, south] = all
   // An answer to a change is a change too.
-  return { ...channels, deployment, network, east, west, south, join, serve, settle: Effect.andThen(settle, settle) }
+  return {
+    ...channels,
+    deployment,
+    network,
+    east,
+    west,
+    south,
+    join,
+    placing,
+    split,
+    serve,
+    settle: Effect.andThen(settle, settle)
+  }
 })
 
 export const run = (story, options?) => () =>

@@ -20,6 +20,7 @@ import * as UsernameReservationStore from "../identity/UsernameReservationStore.
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import { Refused } from "../Refused.ts"
+import * as SweepState from "../split/data/SweepState.ts"
 import { type Linked, nameOf, others } from "../Topology.ts"
 import * as Accounts from "./Accounts.ts"
 import * as Follows from "./Follows.ts"
@@ -78,6 +79,18 @@ const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, user
   yield* runStep(deps, "confirm", reservations)
 })
 
+/** A move would take the unswept rows of the other half for those of people here. */
+const refuseDuringSweep = (context: MoveContext, datacenter: number) =>
+  refuse(
+    `${nameOf(context, datacenter)} has been split: wait until \`rookery datacenters status\` there shows no sweep`
+  )
+
+const askToPrepare = (context: MoveContext, datacenter: number, email: string | null) =>
+  Effect.tap(
+    DatacenterCalls.askWithLongTimeout(context, datacenter, MoveRequests.prepare, { email }),
+    ({ isSweeping }) => isSweeping === true ? refuseDuringSweep(context, datacenter) : Effect.void
+  )
+
 /** Checks that a new move can succeed, and returns an id for the successor. Changes nothing. */
 const prepare = Effect.fnUntraced(
   function*(context: MoveContext, { id, username }: AccountRow, email: string | null, to: number) {
@@ -102,10 +115,9 @@ const prepare = Effect.fnUntraced(
         `${username} has scheduled posts, which cannot move: wait until they are published or deleted`
       )
     }
-    for (const other of others(context)) {
-      if (other !== to) yield* DatacenterCalls.askWithLongTimeout(context, other, MoveRequests.prepare, { email: null })
-    }
-    const answer = yield* DatacenterCalls.askWithLongTimeout(context, to, MoveRequests.prepare, { email })
+    if ((yield* SweepState.read(sql)) !== undefined) return yield* refuseDuringSweep(context, context.datacenters.own)
+    for (const other of others(context)) if (other !== to) yield* askToPrepare(context, other, null)
+    const answer = yield* askToPrepare(context, to, email)
     return answer.isEmailTaken
       ? yield* refuse(`another account in ${nameOf(context, to)} has the e-mail address of ${username}`)
       : answer.id
@@ -221,7 +233,7 @@ export const serve = Effect.fnUntraced(function*({ datacenters, links }: Linked)
     MoveRequests.prepare,
     Effect.fnUntraced(function*({ email }) {
       const isEmailTaken = email !== null && (yield* EmailSql.isTaken(sql, email))
-      return { id: yield* ids.mintAccount, isEmailTaken }
+      return { id: yield* ids.mintAccount, isEmailTaken, isSweeping: (yield* SweepState.read(sql)) !== undefined }
     })
   )
 })

@@ -205,7 +205,7 @@ export const lock = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
   )
 
 /** Returns each affected pair once. A block affects both directions. */
-const pairsOf = (set: ChangeSet): ReadonlyArray<Pair> => {
+export const pairsOf = (set: ChangeSet): ReadonlyArray<Pair> => {
   const pairs = new Map<string, Pair>()
   const add = (one: bigint, other: bigint) => pairs.set(`${one} ${other}`, [one, other])
   for (const change of [...set.Follow, ...set.Answer]) add(change.follower, change.followee)

@@ -10,6 +10,8 @@ import { createHash } from "node:crypto"
 import { batchChangesMax, type GossipBatch } from "../gossip/GossipTypes.ts"
 import { kinds } from "../messages/ReplicatedChange.ts"
 import { sendsCounts } from "../rows/Retention.ts"
+import { recountOwnShare } from "../split/data/Counters.ts"
+import { otherHalf } from "../split/data/SweepState.ts"
 import * as Hold from "../split/Hold.ts"
 import { renewPolls } from "./ApplyPolls.ts"
 import { changeOf, lastKind, marks, type Settings, type StoredChange } from "./Settings.ts"
@@ -99,11 +101,15 @@ export const backlog = (sql: SqlClient.SqlClient) =>
  */
 const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
-    const marked = yield* sql<{ key: bigint }>`
-      SELECT key FROM gossip_marks WHERE kind = ${inline(marks.post)} ORDER BY key LIMIT ${limit}`
+    const marked = yield* sql<{ key: bigint; otherHalf: number | null }>`
+      SELECT key, ${sql.literal(otherHalf)} AS "otherHalf" FROM gossip_marks
+      WHERE kind = ${inline(marks.post)} ORDER BY key LIMIT ${limit}`
     if (marked.length === 0) return 0
     const ids = int8s(marked.map((mark) => mark.key))
     yield* sql`SELECT post_id FROM post_counts WHERE post_id = ANY(${ids}) ORDER BY post_id FOR NO KEY UPDATE`
+    // Until the sweep after a split reaches a post, its counters include the other half's people.
+    const other = marked[0]!.otherHalf
+    if (other !== null) yield* recountOwnShare(sql, other, marked.map((mark) => mark.key))
     yield* sql`DELETE FROM gossip_marks WHERE kind = ${inline(marks.post)} AND key = ANY(${ids})`
     yield* sql`
       WITH own AS MATERIALIZED (

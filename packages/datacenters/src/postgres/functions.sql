@@ -75,6 +75,11 @@ DECLARE
   e bigint := CASE WHEN TG_OP = 'DELETE' THEN OLD.followee ELSE NEW.followee END;
 BEGIN
   IF before = after OR is_remote(f) = is_remote(e) THEN RETURN NULL; END IF;
+  -- A follow from before a split has no record until the sweep reaches it. Both halves derive this one (split/data/Relations.ts).
+  IF before AND EXISTS (SELECT FROM split_sweep) THEN
+    INSERT INTO remote_follows (follower, followee, version, active, answer_version, verdict)
+    VALUES (f, e, 1, true, 1, :followVerdict.accepted) ON CONFLICT DO NOTHING;
+  END IF;
   IF is_remote(e) THEN PERFORM gossip_follow_changed(f, e, after, false);
   ELSE PERFORM gossip_answered(f, e, CASE WHEN after THEN :followVerdict.accepted ELSE :followVerdict.removed END::smallint);
   END IF;

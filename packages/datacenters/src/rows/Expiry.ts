@@ -24,17 +24,24 @@ const noticeMillis = 2_000
 const isAsked = (id: string): string => `home_of(${id}) IN (SELECT number FROM gossip_datacenters WHERE NOT own)`
 const has = (rows: string): string => `EXISTS (SELECT FROM ${rows} OFFSET 0)`
 
-/**
- * Conditions that keep the remote post `p`: it concerns this datacenter (RowSelection.ts), or somebody here has acted
- * on it.
- */
-const reasons = [
-  isMessageOrInPrivateGroup("p"),
+const anyOf = (conditions: ReadonlyArray<string>): string => `(${conditions.map((one) => `(${one})`).join(" OR ")})`
+
+/** SQL for the id below which rows may be deleted now. */
+export const noticedRowsFrom = `(
+  SELECT CASE WHEN raised_at <= now() - interval '${noticeMillis} ms' THEN rows_from ELSE expired_to END
+  FROM gossip_datacenters WHERE own)`
+
+/** Condition: the remote post `p` concerns this datacenter (RowSelection.ts). */
+export const concernsUs = anyOf([
   ...["p.reply_to", "p.repost_of", "p.conversation", groupOf("p")].map((id) =>
     `${id} IS NOT NULL AND NOT ${isAsked(id)}`
   ),
   has("post_mentions WHERE post_id = p.id"),
-  has(`quotes WHERE post_id = p.id AND NOT ${isAsked("quoted")}`),
+  has(`quotes WHERE post_id = p.id AND NOT ${isAsked("quoted")}`)
+])
+
+/** Condition: somebody here has acted on the remote post `p`. */
+export const isActedOn = anyOf([
   has("likes WHERE post_id = p.id"),
   has("reposts WHERE post_id = p.id AND NOT is_remote(account)"),
   has("posts r WHERE r.reply_to = p.id AND NOT is_remote(r.id)"),
@@ -50,18 +57,20 @@ const reasons = [
       groupOf("p")
     }, p.author) AND f.active AND f.notify`),
   "p.id::text IN (SELECT v #>> '{}' FROM scheduled_posts, LATERAL (VALUES (draft->'replyTo'), ((draft->>'parts')::jsonb->'quote'), ((draft->>'parts')::jsonb->'commentOn')) AS d (v) WHERE jsonb_typeof(v) = 'string')"
-]
+])
 
 /** A row whose content is here is the only copy, also if a wrong topology calls it remote. */
-const isExpendable = `p.deleted_at IS NULL AND p.content = ${textLocations.remote} AND ${isAsked("p.id")} AND (${
-  reasons.map((one) => `(${one})`).join(" OR ")
-}) IS NOT TRUE`
+const isExpendable = `p.deleted_at IS NULL AND p.content = ${textLocations.remote} AND ${isAsked("p.id")} 
+  AND ${anyOf([isMessageOrInPrivateGroup("p"), concernsUs, isActedOn])} IS NOT TRUE`
 
-/** A deletion of a quote or link that travels as a row of a replicated table would reach its owner. */
-const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql<{ id: PostId }>`
+/**
+ * Deletes the posts `p` that meet the condition. A deletion of a quote or link that travels as a row of a replicated table
+ * would reach its owner.
+ */
+export const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>, condition: string) => sql<{ id: PostId }>`
     WITH gone AS (
       DELETE FROM posts p WHERE p.id = ANY(${int8s(ids)}) AND ${
-        sql.literal(isExpendable)
+        sql.literal(condition)
       } RETURNING p.id, p.author, p.repost_of, p.mentions
     ), reposts_deleted AS (
       DELETE FROM reposts r USING gone WHERE r.account = gone.author AND r.post_id = gone.repost_of AND r.wrapper = gone.id
@@ -98,7 +107,7 @@ const step = (sql: SqlClient.SqlClient, waitMillis: number) =>
     const locked = yield* sql<{ id: PostId }>`
       SELECT id FROM posts p WHERE id = ANY(${int8s(rows.map(({ id }) => id))}) AND ${sql.literal(isExpendable)}
       FOR UPDATE OF p SKIP LOCKED`
-    const gone = locked.length === 0 ? [] : yield* remove(sql, locked.map(({ id }) => id))
+    const gone = locked.length === 0 ? [] : yield* remove(sql, locked.map(({ id }) => id), isExpendable)
     yield* ExpiredPosts.add(sql, gone.map(({ id }) => id))
     const hasMore = rows.length === rowsPerStep
     yield* sql`UPDATE gossip_datacenters SET expired_to = ${hasMore ? rows.at(-1)!.id + 1n : range.to} WHERE own`

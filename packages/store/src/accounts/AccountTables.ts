@@ -6,6 +6,7 @@ export const accountTables: Tables = {
   accounts: {
     purpose: "The profile and credentials of a person or group, or the copy of a remote profile.",
     bound: "perAccount",
+    split: "converted",
     erasure: { deletedBy: "id" },
     personal: [
       { columns: "username email", move: "otherStep", download: "profile.json" },
@@ -30,6 +31,7 @@ export const accountTables: Tables = {
   authors: {
     purpose: "The state of an account's Author actor: the fan-out mode and the counters.",
     bound: "perAccount",
+    split: "converted",
     erasure: { deletedBy: "account" },
     returns: { accounts: "account", set: { no: "(SELECT no FROM accounts WHERE id = r.account)", heading: "r.mode" } },
     technical: `account no version disabled mode heading override epoch edge_sequence followers statuses
@@ -66,6 +68,7 @@ export const accountTables: Tables = {
   retired_usernames: {
     purpose: "The names of deleted accounts, which stay taken.",
     bound: "forGood",
+    split: "both",
     erasure: { keptAs: "a username" },
     keptUnder: { account: "the name stays taken" },
     technical: "key username account retired_at"

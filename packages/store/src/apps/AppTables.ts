@@ -23,6 +23,7 @@ export const appTables: Tables = {
   app_messages: {
     purpose: "An app's own notifications.",
     bound: "expiry",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account" },
     personal: [{ columns: "text url custom", move: "preventsMove", download: "aboutOthers" }],
     technical: "id account app key created_at"
@@ -40,6 +41,7 @@ export const appTables: Tables = {
   app_account_cells: {
     purpose: "The cell of each account of an app that spreads its accounts.",
     bound: "perAccount",
+    split: "both",
     erasure: { keptAs: "hashes of an app's ids" },
     technical: "app id_hash cell"
   },

@@ -5,19 +5,27 @@ export const archiveTables: Tables = {
   past_parts: {
     purpose: "The progress of archiving each month.",
     bound: "calendar",
+    split: "both",
     technical: `id name from_id to_id live copied_to tidied_to posts_total posts packed bytes_before bytes_after
       started_at finished_at`
   },
   past_chunks: {
     purpose: "The compressed texts of archived posts.",
     bound: "forGood",
+    split: "both",
     erasure: { erasedWith: "posts" },
     technical: "id part first_id posts codec raw_bytes data"
   },
   past_changes: {
     purpose: "Posts that have changed while their month is being archived.",
     bound: "queue",
+    split: "both",
     technical: "id"
   },
-  past_loose: { purpose: "Posts whose text must be removed from a chunk.", bound: "queue", technical: "id" }
+  past_loose: {
+    purpose: "Posts whose text must be removed from a chunk.",
+    bound: "queue",
+    split: "both",
+    technical: "id"
+  }
 }

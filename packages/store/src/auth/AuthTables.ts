@@ -12,6 +12,7 @@ export const authTables: Tables = {
   oauth_apps: {
     purpose: "Registered OAuth clients.",
     bound: "forGood",
+    split: "both",
     technical: "id client_id secret_hash name website redirect_uris scopes created_at"
   },
   oauth_codes: {

@@ -17,10 +17,10 @@ export interface Packed {
 
 const followerBytes = 6
 
-/** A query for the column `chunk`. `author` is SQL. */
+/** A query for the column `chunk`. `author` is SQL. A remote follower has the shard 0, unless a split has made it remote. */
 export const select = (author: string): string => `
   SELECT coalesce(string_agg(int4send(follower_no) || int2send(follower_shard), ''), '') AS chunk
-  FROM follows WHERE followee = ${author} AND active AND follower_shard <> 0`
+  FROM follows WHERE followee = ${author} AND active AND follower_shard <> 0 AND NOT is_remote(follower)`
 
 /** Combines all chunks of one author. */
 export const unpack = (author: AccountId, rows: ReadonlyArray<Packed>): FollowerRows => {

@@ -1,5 +1,5 @@
 /**
- * The catalogue of tables (docs/development/data-model.md#tables). It drives the plain cases of erasure, moves and
+ * The catalogue of tables (docs/development/data-model.md#tables). It drives the plain cases of erasure, moves, splits and
  * downloads. test/erasure/tables.fast.test.ts compares it with Postgres.
  */
 import { Predicate, Record } from "effect"

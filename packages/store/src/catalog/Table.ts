@@ -62,6 +62,20 @@ type Bound =
   /** Tombstones, versions, registrations and records, which may be needed at any later time. */
   | "forGood"
 
+/** What the split of a cell does with a table's rows (packages/datacenters/src/split/data/). Both halves begin with all. */
+export type Split =
+  | "both"
+  /** The new half starts without the rows. */
+  | "stays"
+  /**
+   * A row goes to each half that owns one of these ids, which are SQL. A row without such a half stays. The others are
+   * deleted while the cell is stopped. For a large table, `inSweep` leaves that to the background: until then, no request
+   * or job may act on the other half's rows.
+   */
+  | { readonly by: ReadonlyArray<string>; readonly inSweep?: true }
+  /** The split has code for the table. */
+  | "converted"
+
 export interface PersonalColumns {
   /** Write `column:key` if the JSON file has the column under another key. */
   readonly columns: string
@@ -104,6 +118,11 @@ export interface Table {
   /** Becomes the table's comment in schema.sql. */
   readonly purpose: string
   readonly bound: Bound
+  /**
+   * By default, both halves keep a replicated table, and a `fixed` one without `erasure`. The rows of other tables go with
+   * their owner (`erasure.deletedBy`). Required for all the rest.
+   */
+  readonly split?: Split
   /** A positive number that is unique among an account's rows, for paging. Not needed if an account has one row. */
   readonly order?: string
   /** For a replicated table: Leftovers.ts deletes a row once the row whose `id` is in this column is deleted. */

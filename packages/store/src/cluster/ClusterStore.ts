@@ -32,7 +32,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
     /** Only followers in this datacenter have a shard. */
     followersByShard: (followee: AccountId) => sql<{ shard: number; followers: number }>`
         SELECT follower_shard::int AS shard, count(*)::int AS followers FROM follows
-        WHERE followee = ${followee} AND active AND follower_shard <> 0 GROUP BY 1`,
+        WHERE followee = ${followee} AND active AND follower_shard <> 0 AND NOT is_remote(follower) GROUP BY 1`,
 
     hasPost: (id: PostId) =>
       Effect.map(

@@ -5,28 +5,33 @@ export const clusterTables: Tables = {
   outbox: {
     purpose: "Work that must follow a commit, such as fan-out.",
     bound: "queue",
+    split: "converted",
     erasure: "temporary",
     technical: "id owner kind post_id payload progress attempts claimed_until created_at"
   },
   revoked_writes: {
     purpose: "The tickets of writes that their senders have given up, and that must not commit.",
     bound: "expiry",
+    split: "both",
     technical: "ticket place"
   },
   cache_changes: {
     purpose: "The change log: the keys of cached data that has changed.",
     bound: "expiry",
+    split: "both",
     erasure: "temporary",
     technical: "id xid kind key"
   },
   problems: {
     purpose: "The findings of the processes' checks.",
     bound: "expiry",
+    split: "stays",
     technical: "check_name subject kind facts reporter since seen_at mail"
   },
   machine_leases: {
     purpose: "The machine number that each process holds for ids, and those that belong to accounts.",
     bound: "fixed",
+    split: "converted",
     technical: "machine holder expires_at high_water start_above marked_holder"
   },
   lease_levels: { purpose: "The feature level of each process.", bound: "fixed", technical: "machine holder level" },

@@ -7,6 +7,7 @@ export const conversationTables: Tables = {
   conversations: {
     purpose: "A person's inbox of direct messages.",
     bound: "content",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account", inSteps: [["account", "thread"]] },
     personal: [{ columns: "thread people unread", move: "staysWithPosts", download: "aboutOthers" }],
     returns: { accounts: "account" },
@@ -15,6 +16,7 @@ export const conversationTables: Tables = {
   conversation_posts: {
     purpose: "The messages of each conversation.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "conversations" },
     returns: {
       posts: "post_id",

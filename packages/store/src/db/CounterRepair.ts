@@ -37,6 +37,15 @@ const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND 
 const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)
   AND (${isOpen("p")} OR ${isInGroup("p")} OR ${isComment("p")})`
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
+
+/** SQL for what the people of this datacenter have added to the counters of the post `i.id`. */
+export const ownShare = {
+  likes: countOf("likes l WHERE l.post_id = i.id AND NOT is_remote(l.account)"),
+  replies: countOf(countedReplies),
+  reposts: countOf(`${ownReposts} AND NOT r.private`),
+  privateReposts: countOf(`${ownReposts} AND r.private`)
+}
+
 const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
 const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"
 
@@ -92,10 +101,10 @@ const all: ReadonlyArray<Counters> = [{
   key: "post_id",
   isSparse: true,
   columns: {
-    likes: `${countOf("likes l WHERE l.post_id = i.id")} + ${elsewhere("likes")} + ${countOf(unreportedLikes)}`,
-    replies: `${countOf(countedReplies)} + ${elsewhere("replies")}`,
-    reposts: `${countOf(`${ownReposts} AND NOT r.private`)} + ${elsewhere("reposts")}`,
-    private_reposts: countOf(`${ownReposts} AND r.private`),
+    likes: `${ownShare.likes} + ${elsewhere("likes")} + ${countOf(unreportedLikes)}`,
+    replies: `${ownShare.replies} + ${elsewhere("replies")}`,
+    reposts: `${ownShare.reposts} + ${elsewhere("reposts")}`,
+    private_reposts: ownShare.privateReposts,
     reactions: ReactionSql.allCounts("i.id")
   }
 }, {

@@ -2581,6 +2581,16 @@ CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN
 CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 CREATE TRIGGER webhook_approved AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION webhook_approved();
 
+-- The progress of the sweep after a split. It has a row only until the sweep has ended.
+CREATE TABLE split_sweep (
+  other smallint NOT NULL,
+  last_version bigint NOT NULL,
+  step text NOT NULL,
+  "position" bigint,
+  has_changed boolean DEFAULT false NOT NULL
+);
+ALTER TABLE split_sweep ADD CONSTRAINT split_sweep_pkey PRIMARY KEY (other);
+
 -- Hashtags that an upgrade has split by spelling, and whose follows must be copied.
 CREATE TABLE split_tags (
   tag text NOT NULL,

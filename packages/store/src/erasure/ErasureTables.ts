@@ -5,6 +5,7 @@ export const erasureTables: Tables = {
   post_erasures: {
     purpose: "The queue of deleted posts whose content must be erased.",
     bound: "queue",
+    split: "both",
     technical: "post_id deleted_at due_at"
   },
   erasure_backlog: {
@@ -15,6 +16,7 @@ export const erasureTables: Tables = {
   erased_imports: {
     purpose: "Hashes of the posts of apps' deleted accounts, which an import must not bring back.",
     bound: "forGood",
+    split: "both",
     erasure: { keptAs: "hashes of an app's ids" },
     technical: "hash"
   }

@@ -5,6 +5,7 @@ export const forYouTables: Tables = {
   engagements: {
     purpose: "A log of recent likes, reposts and replies, for the ranked timeline.",
     bound: "expiry",
+    split: "both",
     erasure: "temporary",
     technical: "at arrived account post_id kind more_accounts more_posts"
   },
@@ -30,6 +31,7 @@ export const forYouTables: Tables = {
   for_you_lists: {
     purpose: "A person's latest ranked lists.",
     bound: "expiry",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account" },
     technical: "account id created_at entries placed"
   },
@@ -48,6 +50,7 @@ export const forYouTables: Tables = {
   for_you_seen_parts: {
     purpose: "The latest posts that the ranked timeline has shown to a person, so that none repeats.",
     bound: "perAccount",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account" },
     technical: "account id post_ids"
   },

@@ -83,11 +83,13 @@ export const groupTables: Tables = {
   group_counts: {
     purpose: "The number of a group's posts, as several rows to sum, so that writers never wait.",
     bound: "perAccount",
+    split: "converted",
     technical: "id group_id posts last_post"
   },
   ended_groups: {
     purpose: "Groups that were deleted in the last hour, for the sweep.",
     bound: "expiry",
+    split: "both",
     erasure: "temporary",
     technical: "account ended_at"
   },

@@ -5,6 +5,7 @@ export const instanceTables: Tables = {
   setup_links: {
     purpose: "Links that make somebody the owner.",
     bound: "replaced",
+    split: "stays",
     technical: "key_hash expires_at reserved_until"
   },
   instance_settings: {
@@ -14,11 +15,17 @@ export const instanceTables: Tables = {
   },
   server_options: { purpose: "Options that the owner changes at run time.", bound: "fixed", technical: "name value" },
   server_secrets: { purpose: "The server's own keys.", bound: "fixed", technical: "id name value" },
-  activity_weeks: { purpose: "The number of posts in each week.", bound: "calendar", technical: "week posts" },
+  activity_weeks: {
+    purpose: "The number of posts in each week.",
+    bound: "calendar",
+    split: "stays",
+    technical: "week posts"
+  },
   activity_progress: { purpose: "How far activity_weeks is counted.", bound: "fixed", technical: "counted_to" },
   active_days: {
     purpose: "A bit for each day on which a person has used a login.",
     bound: "expiry",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account" },
     personal: [{ columns: "month days", move: "staysAsRecord", download: "active_days.json" }],
     file: {
@@ -39,6 +46,7 @@ export const instanceTables: Tables = {
   app_active_days: {
     purpose: "A bit for each day on which a person has used an app's key or signed token.",
     bound: "expiry",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account" },
     personal: [{ columns: "month days", move: "preventsMove", download: "active_days.json" }],
     technical: "account"

@@ -10,6 +10,12 @@ export const mailTables: Tables = {
   mails: {
     purpose: "The queue of mails about accounts.",
     bound: "queue",
+    split: {
+      by: [
+        "(SELECT id FROM accounts WHERE username_key = lower(login))",
+        "(SELECT id FROM accounts WHERE email = lower(login))"
+      ]
+    },
     erasure: { keptAs: "a mail that waits" },
     technical: "id kind login language created_at attempt_at recipient about"
   },

@@ -6,6 +6,7 @@ export const mediaTables: Tables = {
   media: {
     purpose: "Uploads. A row exists before the first object and after the last, so that clean-up survives a crash.",
     bound: "content",
+    split: { by: ["id"] },
     erasure: { erasedWith: "accounts" },
     personal: [{
       columns: "objects:file shown:description",
@@ -39,6 +40,7 @@ export const mediaTables: Tables = {
   media_conversions: {
     purpose: "The queue of video and audio to convert.",
     bound: "queue",
+    split: { by: ["account"] },
     erasure: "temporary",
     technical: "id account format needs_ffmpeg objects attempts waiting_since claim claimed_until"
   }

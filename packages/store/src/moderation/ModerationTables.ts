@@ -56,6 +56,7 @@ export const moderationTables: Tables = {
   kept_files: {
     purpose: "This datacenter's copies of reported media files.",
     bound: "expiry",
+    split: { by: ["split_part(substr(key, 4), '-', 1)::bigint"] },
     erasure: { keptAs: "a reported post or profile" },
     technical: "key copy"
   },
@@ -104,6 +105,7 @@ export const moderationTables: Tables = {
   restrictions: {
     purpose: "The sanctions in force for each account, derived by triggers.",
     bound: "perAccount",
+    split: "both",
     erasure: { erasedWith: "sanctions" },
     returns: { accounts: "account" },
     technical: "account sensitized limited frozen suspended_at review_at"

@@ -29,6 +29,7 @@ export const notificationTables: Tables = {
     purpose:
       "Notifications. A trigger merges those of one new post or edit, and the column merged has the other kinds.",
     bound: "expiry",
+    split: { by: ["account"], inSweep: true },
     erasure: { deletedBy: "account", inSteps: [["account", "id"]] },
     personal: [{
       columns: "kind object from_account dismissed created_at",
@@ -80,18 +81,21 @@ export const notificationTables: Tables = {
   newcomer_mentions: {
     purpose: "Recent mentions of strangers by new accounts, and whether each was held.",
     bound: "expiry",
+    split: { by: ["recipient"] },
     erasure: "temporary",
     technical: "sender recipient post_id held in_crowd created_at counted is_message"
   },
   newcomer_releases: {
     purpose: "Accounts for which the staff has vouched, and whose held posts have yet to be released.",
     bound: "queue",
+    split: "both",
     erasure: "temporary",
     technical: "sender"
   },
   notification_fanouts: {
     purpose: "Large audiences that are still being notified.",
     bound: "queue",
+    split: "both",
     erasure: "temporary",
     technical: "post_id kind author group_id next_place created_at turn"
   }

@@ -7,6 +7,7 @@ export const postTables: Tables = {
   posts: {
     purpose: "Posts and reposts, partitioned by month. A deletion sets deleted_at, and erasure leaves a tombstone.",
     bound: "forGood",
+    split: "converted",
     erasure: { erasedWith: "accounts" },
     personal: [{
       columns: `text:content spoiler:spoiler_text visibility sensitive language mentions media:media_attachments
@@ -28,6 +29,7 @@ export const postTables: Tables = {
   post_edits: {
     purpose: "Earlier versions of edited posts.",
     bound: "content",
+    split: { by: ["post_id"], inSweep: true },
     erasure: { erasedWith: "posts" },
     personal: [{
       columns: "text:history spoiler:history sensitive:history at:history media:history poll:history parts:history",
@@ -40,14 +42,16 @@ export const postTables: Tables = {
   post_counts: {
     purpose: "The counters of a post, from the first interaction on.",
     bound: "forGood",
+    split: "converted",
     erasure: { keptAs: "counters and other people's likes" },
     keptUnder: { post_id: "counters" },
     technical: "post_id likes reposts replies bookmarks pinned private_reposts polled reactions"
   },
-  post_views: { purpose: "The view count of a post.", bound: "forGood", technical: "post_id views" },
+  post_views: { purpose: "The view count of a post.", bound: "forGood", split: "both", technical: "post_id views" },
   post_mentions: {
     purpose: "Posts by mentioned person.",
     bound: "content",
+    split: { by: ["account", "post_id"], inSweep: true },
     erasure: { deletedBy: "account", inSteps: [["account", "post_id"]] },
     returns: { accounts: "account", posts: "post_id", where: namesOrIsBy("r.post_id", "r.account") },
     technical: "account post_id"
@@ -55,6 +59,7 @@ export const postTables: Tables = {
   private_mentions: {
     purpose: "Followers-only posts by mentioned person.",
     bound: "content",
+    split: "converted",
     erasure: { deletedBy: "account", inSteps: [["account", "author"]] },
     returns: { accounts: "account", posts: "post_id", where: namesOrIsBy("r.post_id", "r.account") },
     technical: "account author post_id"
@@ -62,18 +67,21 @@ export const postTables: Tables = {
   post_tags: {
     purpose: "Posts by hashtag or feed.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "posts" },
     technical: "post_id tag author visibility"
   },
   post_changes: {
     purpose: "Recent edits and deletions, for resumable streams.",
     bound: "expiry",
+    split: "both",
     erasure: { keptAs: "hashes of a post's hashtags" },
     technical: "id post_id author kind created_at arrived tags"
   },
   write_keys: {
     purpose: "Idempotency keys, kept for a day, and apps' own ids for posts, which stay.",
     bound: "content",
+    split: { by: ["account"], inSweep: true },
     order: "post_id",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "key post_id", move: "copied", download: "belongsToApp" }],
@@ -101,6 +109,7 @@ export const postTables: Tables = {
   likes: {
     purpose: "Likes, with the emoji of reactions.",
     bound: "forGood",
+    split: "converted",
     erasure: { deletedBy: "account" },
     keptUnder: { post_id: "other people's likes" },
     personal: [
@@ -132,12 +141,14 @@ export const postTables: Tables = {
   reaction_reviews: {
     purpose: "The queue of people whose reactions may have to be hidden or shown again.",
     bound: "queue",
+    split: "both",
     erasure: "temporary",
     technical: "id account after"
   },
   reposts: {
     purpose: "Finds a person's repost of a post.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "posts" },
     returns: { posts: "wrapper" },
     technical: "account post_id wrapper private"
@@ -145,6 +156,7 @@ export const postTables: Tables = {
   bookmarks: {
     purpose: "The posts that a person has bookmarked.",
     bound: "content",
+    split: "converted",
     order: "id",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id", move: "copied", download: "bookmarks.csv" }],
@@ -161,6 +173,7 @@ export const postTables: Tables = {
   quotes: {
     purpose: "The post that each quote refers to, and whether the quote is revoked.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "posts" },
     returns: {
       posts: "post_id",
@@ -168,10 +181,16 @@ export const postTables: Tables = {
     },
     technical: "post_id quoted is_open revoked"
   },
-  quote_counts: { purpose: "The number of quotes of a post.", bound: "forGood", technical: "post_id quotes" },
+  quote_counts: {
+    purpose: "The number of quotes of a post.",
+    bound: "forGood",
+    split: "converted",
+    technical: "post_id quotes"
+  },
   polls: {
     purpose: "The options and totals of a poll. The ballot rises when an edit resets the votes.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "posts" },
     personal: [{ columns: "options multiple expires_at", move: "staysWithPosts", download: "posts.json" }],
 
@@ -182,6 +201,7 @@ export const postTables: Tables = {
   poll_votes: {
     purpose: "Votes. Only those of the poll's current ballot count.",
     bound: "content",
+    split: { by: ["account", "post_id"], inSweep: true },
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id choices", move: "staysWithPosts", download: "votes.json" }],
     file: {
@@ -207,11 +227,13 @@ export const postTables: Tables = {
   early_replies: {
     purpose: "Periods with replies that are older than their parent, so that other threads can skip old partitions.",
     bound: "calendar",
+    split: "both",
     technical: "parent_period period"
   },
   liked_replies: {
     purpose: "Replies with 4 likes or more, by parent. Triggers update a row when the count passes a power of two.",
     bound: "content",
+    split: "converted",
     technical: "post_id parent likes"
   }
 }

@@ -16,6 +16,7 @@ export const pushTables: Tables = {
   push_messages: {
     purpose: "The queue of Web Push, filled by triggers.",
     bound: "queue",
+    split: { by: ["account"] },
     erasure: "temporary",
     technical: "subscription kind notification account attempts due_at created_at"
   }

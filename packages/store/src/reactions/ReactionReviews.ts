@@ -45,7 +45,8 @@ const review = (sql: SqlClient.SqlClient, account: AccountId, after: bigint) => 
           sql.literal(groupOf("p"))
         }) AND b.target = ${account}
         WHERE p.id = l.post_id OFFSET 0) AS is_barred
-      FROM likes l WHERE l.account = ${account} AND l.post_id = ANY(ARRAY(TABLE part)) ORDER BY l.post_id FOR UPDATE OF l
+      FROM likes l WHERE l.account = ${account} AND NOT is_remote(${account}) AND l.post_id = ANY(ARRAY(TABLE part))
+        ORDER BY l.post_id FOR UPDATE OF l
     ), withheld AS (
       INSERT INTO withheld_reactions SELECT ${account}, post_id, emoji FROM judged WHERE is_barred AND emoji IS NOT NULL
       ON CONFLICT (account, post_id) DO UPDATE SET emoji = excluded.emoji

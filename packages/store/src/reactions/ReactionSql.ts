@@ -24,17 +24,23 @@ export const emojiOf = (account: string, post: string): string =>
 const countsOf = (entries: string): string => `(SELECT jsonb_object_agg(emoji, total) FROM (
   SELECT emoji, sum(n) AS total FROM (${entries}) entries (emoji, n) GROUP BY emoji) sums)`
 
-const ofOwnPeople = (post: string): string => `SELECT emoji, 1 FROM likes WHERE post_id = ${post} AND emoji IS NOT NULL`
+const ofOwnPeople = (post: string): string =>
+  `SELECT emoji, 1 FROM likes WHERE post_id = ${post} AND emoji IS NOT NULL AND NOT is_remote(account)`
 
 /** Counts the reactions of this datacenter's people. */
 export const ownCounts = (post: string): string => countsOf(ofOwnPeople(post))
+
+const reported = (post: string): string => `SELECT key, value::int FROM post_counts_elsewhere e, jsonb_each(e.reactions)
+    WHERE e.post_id = ${post} AND is_remote(e.post_id) AND e.datacenter <> own_datacenter()`
+
+/** What `post_counts.reactions` must be for a remote post. */
+export const countsOfRemotePost = (post: string): string => countsOf(`${ofOwnPeople(post)} UNION ALL ${reported(post)}`)
 
 /** What `post_counts.reactions` must be. The owner of a post has all its likes. The others add up reports. */
 export const allCounts = (post: string): string =>
   countsOf(`${ofOwnPeople(post)}
     UNION ALL SELECT emoji, 1 FROM remote_likes WHERE post_id = ${post} AND emoji IS NOT NULL AND active AND place IS NOT NULL
-    UNION ALL SELECT key, value::int FROM post_counts_elsewhere e, jsonb_each(e.reactions)
-    WHERE e.post_id = ${post} AND is_remote(e.post_id) AND e.datacenter <> own_datacenter()`)
+    UNION ALL ${reported(post)}`)
 
 /**
  * Selects those `(post_id, emoji)` of `wanted` for which their post has no room. Lower values of `place` come first.

@@ -28,8 +28,10 @@ BEGIN
   PERFORM move_reaction(coalesce(NEW.post_id, OLD.post_id), OLD.emoji, NEW.emoji);
   IF TG_OP = 'UPDATE' AND current_setting('rookery.quiet', true) IS DISTINCT FROM 'on' THEN
     WITH changed AS (
-      UPDATE remote_likes r SET version = nextval('gossip_versions'), emoji = NEW.emoji
-      WHERE is_remote(NEW.post_id) AND account = NEW.account AND post_id = NEW.post_id RETURNING r
+      -- A like from before a split may have no record yet.
+      INSERT INTO remote_likes AS r (account, post_id, version, active, emoji)
+      SELECT NEW.account, NEW.post_id, nextval('gossip_versions'), true, NEW.emoji WHERE is_remote(NEW.post_id)
+      ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, emoji = excluded.emoji RETURNING r
     )
     INSERT INTO gossip_outbox (destination, kind, key, payload)
     SELECT home_of(NEW.post_id), :gossip.Like, NEW.account, gossip_like(r) FROM changed WHERE home_of(NEW.post_id) IS NOT NULL;

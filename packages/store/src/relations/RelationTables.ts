@@ -7,6 +7,7 @@ export const relationTables: Tables = {
   follows: {
     purpose: "Follows and group memberships. An ended follow stays as an inactive row, with its version.",
     bound: "content",
+    split: "converted",
     erasure: {
       deletedBy: "follower",
       inSteps: [["follower", "followee"], ["followee", "id", "active"], ["followee", "followee", "NOT active"]]
@@ -31,6 +32,7 @@ export const relationTables: Tables = {
   follow_requests: {
     purpose: "Requests to follow a locked account or to join a group.",
     bound: "content",
+    split: "converted",
     order: "target",
     erasure: { deletedBy: "account", inSteps: [["account"], ["target", "id"]] },
     keptUnder: { target: "other people's requests" },
@@ -44,6 +46,7 @@ export const relationTables: Tables = {
   blocks: {
     purpose: "Blocks, and the bans of groups.",
     bound: "content",
+    split: "converted",
     order: "id",
     erasure: { deletedBy: "account", inSteps: [["account"], ["target", "account"]] },
     personal: [{ columns: "target", move: "copied", download: "blocked_accounts.csv" }],
@@ -52,6 +55,7 @@ export const relationTables: Tables = {
   ended_relations: {
     purpose: "Blocks, ended follows and revoked quotes of what is deleted, which hold if it is brought back.",
     bound: "forGood",
+    split: "both",
     erasure: { keptAs: "blocks, bans, ended follows and revoked quotes" },
     keptUnder: { subject: "ended relations" },
     technical: "subject target kind"

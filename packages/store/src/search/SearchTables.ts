@@ -5,12 +5,14 @@ export const searchTables: Tables = {
   post_search: {
     purpose: "The full-text index of posts.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "posts" },
     technical: "post_id author visibility version words words_at"
   },
   tags: {
     purpose: "Hashtags with their spelling and number of posts, for search.",
     bound: "content",
+    split: "converted",
     erasure: { erasedWith: "posts" },
     technical: "tag posts spelling spelled_in"
   },
@@ -27,6 +29,7 @@ export const searchTables: Tables = {
   search_reindex: {
     purpose: "Ranges of ids that must be indexed again after an upgrade.",
     bound: "queue",
+    split: "both",
     technical: "subject above below"
   },
   search_unseparated: {
@@ -47,6 +50,7 @@ export const searchTables: Tables = {
   split_tags: {
     purpose: "Hashtags that an upgrade has split by spelling, and whose follows must be copied.",
     bound: "forGood",
+    split: "both",
     erasure: "temporary",
     technical: "tag former done_to"
   }

@@ -76,6 +76,7 @@ export const signUpTables: Tables = {
   email_domain_refusals: {
     purpose: "Counts the sign-ups that a domain's block has refused, by day and network.",
     bound: "expiry",
+    split: "stays",
     erasure: { keptAs: "what the staff has blocked or reviewed" },
     technical: "block day network uses"
   },

@@ -10,11 +10,17 @@ export const webhookTables: Tables = {
   webhook_deliveries: {
     purpose: "The queue and history of webhooks, filled by triggers.",
     bound: "expiry",
+    split: { by: ["actor"] },
     erasure: { keptAs: "the history of webhooks" },
     technical: `id hook event actor object happened_at state queued_at due_at attempts attempted_at status reason
       app_ids`
   },
-  webhook_pauses: { purpose: "Webhooks that are paused after a 429.", bound: "content", technical: "hook ends_at" },
+  webhook_pauses: {
+    purpose: "Webhooks that are paused after a 429.",
+    bound: "content",
+    split: "both",
+    technical: "hook ends_at"
+  },
   webhook_shutoffs: {
     purpose: "Webhooks that were turned off by a 410.",
     bound: "content",

@@ -6,9 +6,12 @@ import * as Model from "./Model.ts"
 
 const peoplePerCell = 3
 
-const foundGroup = Effect.fnUntraced(function*(owner, joining) {
+const foundGroup = Effect.fnUntraced(function*(cells, owner, joining) {
   const name = `${owner.name}_club`
-  const { id } = yield* owner.send("POST", "/x/groups", { username: name, visibility: "private", joining })
+  const { id } = yield* cells.placing(
+    owner.cell,
+    owner.send("POST", "/x/groups", { username: name, visibility: "private", joining })
+  )
   return { id, name, owner, joining, cell: owner.cell, isGroup: true, path: `/x/groups/${id}` }
 })
 
@@ -47,7 +50,7 @@ const equip = Effect.fnUntraced(function*({ groups, model, people }, person) {
 export const make = Effect.fnUntraced(function*(cells, random, report) {
   const staff = yield* cells.join(cells.east, "owner")
   const people = []
-  for (const cell of cells.deployment.all) {
+  for (const cell of [cells.east, cells.west, cells.south]) {
     for (let n = 0; n < peoplePerCell; n++) {
       const person = yield* cells.join(cell)
       // One public post is for the likes of the story, and one for those of backlogs.
@@ -55,7 +58,10 @@ export const make = Effect.fnUntraced(function*(cells, random, report) {
       people.push({ ...person, cell, greeting, popular, streams: [] })
     }
   }
-  const groups = [yield* foundGroup(people[0], "open"), yield* foundGroup(people[peoplePerCell], "approval")]
+  const groups = [
+    yield* foundGroup(cells, people[0], "open"),
+    yield* foundGroup(cells, people[peoplePerCell], "approval")
+  ]
   const model = Model.make()
   Model.lock(model, groups[1])
   const story = {
@@ -77,6 +83,8 @@ export const make = Effect.fnUntraced(function*(cells, random, report) {
   yield* cells.settle
   yield* followAtRandom(story)
   yield* cells.settle
+  // The follows and memberships between the halves have no records then.
+  if (cells.deployment.all.length < 3) yield* cells.split([staff, ...people])
   yield* Effect.forEach(people, (person) => equip(story, person))
   return story
 })

@@ -20,10 +20,10 @@ const essentials = [
 
 export const limitMillis = millis + 900_000
 
-export const play = Effect.fnUntraced(function*(rowMillis) {
+export const play = Effect.fnUntraced(function*(rowMillis, more = {}) {
   const deadline = Date.now() + millis
   for (let seed = firstSeed; seed === firstSeed || Date.now() < deadline; seed++) {
-    const tally = yield* Story.play({ seed, firstSeed, rowMillis, goesOn: (round) => round < roundsPerStory })
+    const tally = yield* Story.play({ ...more, seed, firstSeed, rowMillis, goesOn: (round) => round < roundsPerStory })
     console.log(`restrictions: seed ${seed}`, JSON.stringify(tally))
     assert.containsAllKeys(tally, essentials)
   }

@@ -188,8 +188,8 @@ const episodes = {
  */
 export const play = ({ goesOn, prepare = () => Effect.void, report = (_, error) => Effect.fail(error), ...options }) =>
   Effect.gen(function*() {
-    const { rowMillis, seed } = options
-    const cells = yield* Cells.start({ rowMillis, seed, duplicateShare: 0.1, delayMillisMax: 20 })
+    const { isSplitLater, rowMillis, seed } = options
+    const cells = yield* Cells.start({ isSplitLater, rowMillis, seed, duplicateShare: 0.1, delayMillisMax: 20 })
     yield* Effect.forEach(cells.deployment.all, prepare)
     const story = yield* Cast.make(cells, Seeded.make(seed), report)
     const rounds = Effect.gen(function*() {

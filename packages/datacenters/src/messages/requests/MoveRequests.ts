@@ -11,7 +11,16 @@ const Email = Schema.NullOr(Schema.String.check(Schema.isMaxLength(320)))
 const pageOf = <S extends Schema.Top>(item: S) => Schema.Array(item).check(Schema.isMaxLength(pageMax))
 
 /** Shows that a datacenter is there and knows moves. It answers with an unused id, and stores nothing. */
-export const prepare = kind("move-prepare", { email: Email }, { id: Account, isEmailTaken: Schema.Boolean })
+export const prepare = kind(
+  "move-prepare",
+  { email: Email },
+  {
+    id: Account,
+    isEmailTaken: Schema.Boolean,
+    /** Whether the sweep after a split is under way. 0.11 does not send it. */
+    isSweeping: Schema.optionalKey(Schema.Boolean)
+  }
+)
 
 /** Creates the successor, suspended. `isOpen` is true if an earlier run has ended the suspension. */
 export const create = kind("move-create", { ...move, username: Username, email: Email }, { isOpen: Schema.Boolean })
