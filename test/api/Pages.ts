@@ -78,6 +78,12 @@ export const apps = Effect.fnUntraced(function*(page: Page, reader: Reader) {
   assert.deepStrictEqual([message.type, message.account.id], [page.inline("app.message"), post.account.id])
   assert.containsAllKeys(message.app_message, ["app_name", "text", "url", "custom"])
 
+  const [anna] = yield* terminal.type(page.take("Your own handles"))
+  assert.strictEqual(JSON.parse(anna).account.custom.handle, "anna.smith")
+  const [switches] = yield* terminal.type(page.take("Switches"))
+  assert.include(switches, "protect_fields: true\npublic_ids: true\nuser_groups: false")
+  yield* terminal.run("rookery apps set Recipes --protect-fields false --public-ids false")
+
   const [renamed] = yield* terminal.type(page.take("Change a username"))
   assert.strictEqual(JSON.parse(renamed).account.username, "Alan_T")
   const [suspended, lifted, reports] = (yield* terminal.type(page.take("Moderate your users"))).slice(1)
@@ -98,6 +104,13 @@ export const customFields = Effect.fnUntraced(function*(page: Page, reader: Read
   const change = JSON.parse(page.inline('{"statuses"'))
   const [result] = yield* send(reader, yield* keyOf(reader), page.inline("PATCH /api/x/app/statuses"), change)
   assert.deepStrictEqual([result.code, result.status.custom], [200, change.statuses[0].custom])
+})
+
+export const groups = Effect.fnUntraced(function*(page: Page, { terminal }: Reader) {
+  const outputs = yield* terminal.type(page.take("Create a group and set its members"))
+  const [{ group, skipped }, post, timeline] = outputs.map((output) => JSON.parse(output))
+  assert.deepStrictEqual([group.followers_count, skipped, post.group.id], [2, [], group.id])
+  assert.deepStrictEqual(timeline.map(({ id }) => id), [post.id])
 })
 
 export const feeds = Effect.fnUntraced(function*(page: Page, reader: Reader) {
@@ -133,6 +146,10 @@ export const importing = Effect.fnUntraced(function*(page: Page, reader: Reader)
   const post = (yield* awaitInHome(reader, token, "Lentil soup")).find((one) => one.external_id === id)
   assert.deepInclude(post, { created_at: new Date(created_at).toISOString(), custom, favourited: true })
   assert.include(gunzipSync(readFileSync(join(folder, "data.csv.gz"))).toString(), "Lentil soup #dinner")
+
+  writeFileSync(join(folder, "groups.jsonl"), `${page.take("Groups", "json")}\n`)
+  yield* terminal.run("rookery import groups.jsonl --app Recipes")
+  yield* awaitInHome(reader, token, "Menu for Friday")
 
   writeFileSync(join(folder, "people-and-posts.jsonl"), `${page.take("Pictures", "json")}\n`)
   for (const file of ["people/19.png", "2/soup.jpg", "2/bread.jpg"]) {

@@ -27,6 +27,7 @@ const steps = {
   "README.md": Pages.firstRequests,
   "apps.md": Pages.apps,
   "custom-fields.md": Pages.customFields,
+  "app-groups.md": Pages.groups,
   "feeds.md": Pages.feeds,
   "import.md": (page, reader) =>
     Effect.andThen(

@@ -134,7 +134,10 @@ it.live(
       const { leftOut, text, written } = yield* exportFrom(east, "jsonl")
       assert.deepStrictEqual(written, {
         person: 3,
+        group: 0,
         follow: 2,
+        member: 0,
+        ban: 0,
         feed_follow: 1,
         post: many + 16,
         like: 5,

@@ -2,7 +2,15 @@
 import { SignJWT } from "jose/jwt/sign"
 import { importPKCS8 } from "jose/key/import"
 import { Webhook } from "standardwebhooks"
-import { type Client, type ClientOptions, createClient, RookeryError, type WebhookEvent } from "./Main.ts"
+import {
+  type AppGroup,
+  type Client,
+  type ClientOptions,
+  createClient,
+  RookeryError,
+  type WebhookEvent
+} from "./Main.ts"
+import type { Body } from "./Routes.ts"
 import { externalIdsHeader } from "./Transport.ts"
 
 export interface AppOptions extends Omit<ClientOptions, "token"> {
@@ -12,10 +20,21 @@ export interface AppOptions extends Omit<ClientOptions, "token"> {
   externalIds?: boolean
 }
 
+const groupPath = "/api/x/app/groups/{external_id}"
+
 /** Its own calls have the server key alone, as the routes under `/api/x/app/` need it. */
 export interface AppClient extends Client {
   /** Returns a client that acts for the account with this id of yours. The account must exist. */
   readonly as: (user: string | number) => Client
+  /** Creates or changes the group with this id of yours. `members` is the whole list: your other accounts are removed. */
+  readonly setGroup: (id: string | number, group?: Body<"put", typeof groupPath>) => Promise<AppGroup>
+  /** Adds members or changes their roles, and leaves the others alone. The role `none` removes a member. */
+  readonly changeMembers: (
+    id: string | number,
+    members: Body<"patch", `${typeof groupPath}/members`>["members"]
+  ) => Promise<AppGroup>
+  /** Deletes the group with all its posts. */
+  readonly deleteGroup: (id: string | number) => Promise<void>
 }
 
 export const createAppClient = ({ externalIds = true, serverKey, ...options }: AppOptions): AppClient => {
@@ -24,8 +43,16 @@ export const createAppClient = ({ externalIds = true, serverKey, ...options }: A
   }
   const headers = { ...externalIds && { [externalIdsHeader]: "true" }, ...options.headers }
   const withToken = (token: string): Client => createClient({ ...options, headers, token })
-  // Encoded, an id can neither break the header nor be trimmed to another id.
-  return { ...withToken(serverKey), as: (user) => withToken(`${serverKey}~${encodeURIComponent(user)}`) }
+  const client = withToken(serverKey)
+  const pathOf = (id: string | number) => ({ external_id: String(id) })
+  return {
+    ...client,
+    // Encoded, an id can neither break the header nor be trimmed to another id.
+    as: (user) => withToken(`${serverKey}~${encodeURIComponent(user)}`),
+    setGroup: (id, body = {}) => client.put(groupPath, { path: pathOf(id), body }),
+    changeMembers: (id, members) => client.patch(`${groupPath}/members`, { path: pathOf(id), body: { members } }),
+    deleteGroup: async (id) => void await client.delete(groupPath, { path: pathOf(id) })
+  }
 }
 
 export interface TokenOptions {

@@ -55,6 +55,7 @@ $function$`,
 AS $function$
 BEGIN
   UPDATE app_accounts SET external_id = NULL, account = NULL, deleted_account = OLD.id WHERE account = OLD.id;
+  UPDATE app_groups SET external_id = NULL, account = NULL WHERE account = OLD.id;
   RETURN NULL;
 END $function$`,
   `CREATE OR REPLACE FUNCTION backfill_author()
@@ -466,7 +467,8 @@ DECLARE
   target bigint := NEW.parts ->> 'group';
   task smallint := CASE WHEN TG_OP = 'INSERT' THEN 0 WHEN NEW.deleted_at IS NOT NULL THEN 1 ELSE 2 END;
 BEGIN
-  IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on'
+    OR current_setting('rookery.importing', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
   IF is_in_private_group(NEW.visibility, NEW.parts) AND task = 1 THEN
     UPDATE media SET group_id = target WHERE id IN (SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(NEW.media) m);
   ELSIF is_in_private_group(NEW.visibility, NEW.parts) THEN
@@ -558,6 +560,40 @@ END $function$`,
  LANGUAGE sql
  IMMUTABLE PARALLEL SAFE
 RETURN (is_message_or_in_private_group(visibility) AND (NOT has_audience_mark(parts)))`,
+  `CREATE OR REPLACE FUNCTION keep_group_owner(target bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  heir bigint;
+BEGIN
+  PERFORM FROM groups g JOIN accounts a ON a.id = g.account AND NOT a.remote
+  WHERE g.account = target AND NOT EXISTS (SELECT FROM account_removals WHERE account = target)
+    AND NOT EXISTS (SELECT FROM app_groups WHERE account = target) FOR UPDATE OF g;
+  IF NOT FOUND THEN RETURN false; END IF;
+  PERFORM settle_stand_ins(target);
+  IF EXISTS (
+    SELECT FROM group_roles WHERE group_id = target AND role = 'owner' AND can_act_in_group(account, target)
+  ) THEN RETURN false; END IF;
+  SELECT r.account INTO heir FROM group_roles r JOIN follows f ON f.follower = r.account AND f.followee = target
+  WHERE r.group_id = target AND can_act_in_group(r.account, target) ORDER BY f.id LIMIT 1;
+  IF heir IS NULL AND NOT EXISTS (
+    SELECT FROM group_roles r JOIN accounts a ON a.id = r.account LEFT JOIN restrictions x ON x.account = r.account
+    JOIN follows f ON f.follower = r.account AND f.followee = target AND f.active
+    WHERE r.group_id = target AND r.role = 'owner' AND (
+        (x.frozen OR x.suspended_at IS NOT NULL) AND x.review_at IS NOT NULL
+        OR a.disabled_at IS NOT NULL AND x.suspended_at IS NULL)
+      AND NOT a.gone AND NOT EXISTS (SELECT FROM account_removals WHERE account = r.account)
+  ) THEN
+    SELECT follower INTO heir FROM follows WHERE followee = target AND active AND can_act_in_group(follower, target)
+    ORDER BY id LIMIT 1;
+  END IF;
+  IF heir IS NULL THEN RETURN false; END IF;
+  INSERT INTO group_roles AS r VALUES (target, heir, 'owner', 'member')
+  ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner', former_role = coalesce(r.former_role, r.role);
+  PERFORM settle_stand_ins(target);
+  RETURN true;
+END $function$`,
   `CREATE OR REPLACE FUNCTION knows_newcomer(receiver bigint, other bigint)
  RETURNS boolean
  LANGUAGE plpgsql

@@ -10,12 +10,13 @@ import * as ExportRows from "@rookery/store/imports/ExportRows"
 import * as ExportStaging from "@rookery/store/imports/ExportStaging"
 import { standInId } from "@rookery/store/imports/ImportPosts"
 import type { ImportingApp } from "@rookery/store/imports/ImportWrites"
-import { type Kind, kinds } from "@rookery/store/imports/Staging"
+import { groupKinds, type Kind, kinds } from "@rookery/store/imports/Staging"
 import { type MediaStore, readPart } from "@rookery/store/media/MediaStore"
+import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import type { AdminError } from "../AdminError.ts"
+import { AdminError } from "../AdminError.ts"
 import * as ProgressBar from "../ProgressBar.ts"
 import type { Output } from "../tables/OutputFile.ts"
 import * as ExportPictures from "./ExportPictures.ts"
@@ -54,7 +55,7 @@ const BATCH = 1_000
 
 /** Returns the reason for which an import could not take a post, or would show it to other people. */
 const obstacleOf = (post: ExportRows.Data["post"], parts: Parts.Parts): string | undefined => {
-  if (parts.group !== undefined) return "posts in groups"
+  if (parts.group !== undefined && post.group === undefined) return "posts in groups that are not in the file"
   if (Audience.isMessage(Audience.of(post))) return "direct messages"
   if (post.isLost) return "posts whose text the archive could not give"
   return hasContent(post.text, parts.custom, post.pictures) ? undefined : "posts that have only attachments"
@@ -88,6 +89,12 @@ const collect = (kind: Kind, row: ExportRows.Row, leaveOut: LeaveOut): ExportSta
   if (kind === "person") {
     const { externalId, isSuspended } = row.data as ExportRows.Data["person"]
     leaveOut("suspended people, with all that is theirs", Number(isSuspended))
+    return isSuspended ? undefined : collected(externalId)
+  }
+  if (kind === "group") {
+    const { externalId, isSuspended, pictures } = row.data as ExportRows.Data["group"]
+    leaveOut("suspended groups", Number(isSuspended))
+    leaveOut("pictures of groups", pictures)
     return isSuspended ? undefined : collected(externalId)
   }
   if (kind !== "post") return collected(null)
@@ -126,6 +133,10 @@ export const exportData = <E, R>(
   Effect.scoped(ProgressBar.withSteps(Effect.fnUntraced(function*(onStep) {
     const [sql, app] = [yield* SqlClient.SqlClient, yield* findApp(options.app, "export")]
     const cells = app.spreads === null ? undefined : yield* cellsOf(app)
+    const hasGroups = yield* (yield* FeatureLevelStore.make).allEverywhere("importedGroups")
+    if (cells !== undefined && !hasGroups && (yield* ExportRows.make(sql, app)("group", null)).length > 0) {
+      return yield* new AdminError({ message: "groups can be exported once the upgrade of all cells is finished" })
+    }
     const staging = yield* ExportStaging.make(BATCH)
     const leftOut = new Map<string, number>()
     const leaveOut: LeaveOut = (what, count) => {
@@ -147,7 +158,8 @@ export const exportData = <E, R>(
     const readAll = Effect.fnUntraced(function*(kind: Kind, accounts: number) {
       let [seen, last] = [0, 0n]
       onStep(plurals[kind], 0)
-      for (const source of [ExportRows.make(sql, app) as Source, ...cells?.sources ?? []]) {
+      const others = hasGroups || !groupKinds.has(kind) ? cells?.sources ?? [] : []
+      for (const source of [ExportRows.make(sql, app) as Source, ...others]) {
         for (let rows = yield* source(kind, null); rows.length > 0; rows = yield* source(kind, rows.at(-1)!)) {
           const kept = rows.flatMap((row) =>
             collect(kind, pictures ? row : withoutPictures(kind, row, leaveOut), leaveOut) ?? []

@@ -5,6 +5,7 @@
 import * as Apps from "@rookery/domain/apps/Apps"
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import { contentTypes, formatNamed } from "@rookery/domain/formatting/Formats"
+import * as Groups from "@rookery/domain/groups/Groups"
 import { displayNameMax, mediaDescriptionMax, mediaPerPostMax, noteMax } from "@rookery/domain/Limits"
 import * as ActivityTypes from "@rookery/domain/posts/ActivityTypes"
 import * as Audience from "@rookery/domain/posts/Audience"
@@ -32,7 +33,7 @@ export interface Field<A = unknown, Stored = never> {
   /** Cut short, it may name another person, who or whose followers could then read private posts. */
   readonly namesReaders?: true
   /** Where Postgres has it while lines are checked and sorted. */
-  readonly column?: "id" | "person" | "other" | "otherPerson" | "at"
+  readonly column?: "id" | "person" | "other" | "otherPerson" | "at" | "group" | "visibility"
   /** The part of a post that stores it. */
   readonly part?: keyof Parts
   /** Returns what an export has. It leaves out undefined, null and the empty text, which an import takes for the default. */
@@ -50,6 +51,10 @@ const name = Values.checked(
 const note = Values.checked(
   (text) => TextLength.fits(text, noteMax) || TextLength.fitsWithLinks(text, noteMax),
   `has more than ${noteMax} characters`
+)
+const rules = Values.checked(
+  (text) => TextLength.fits(text, Groups.rulesMax),
+  `has more than ${Groups.rulesMax} characters`
 )
 const language = Values.checked((tag) => languageOf(tag) !== undefined, "expected a code such as en")
 const custom: Values.Value<string> = { read: CustomFields.textOf }
@@ -126,6 +131,8 @@ const visibility = {
 
 const createdAt = { value: Values.time, column: "at" } as const
 
+const group = { value: personId, column: "group", isRequired: true, namesReaders: true } as const
+
 /** `write` turns the stored part into the field. */
 const part = <Key extends keyof Parts>(
   key: Key,
@@ -158,6 +165,35 @@ export const fields = {
     followee: { value: personId, column: "other", isRequired: true, namesReaders: true },
     created_at: createdAt
   },
+  group: {
+    id: { value: personId, column: "id", isRequired: true },
+    username: { value: username, isRequired: true, of: (one) => one.username },
+    visibility: {
+      value: Values.oneOf(Groups.visibilities),
+      column: "visibility",
+      isRequired: true,
+      of: (one) => one.isPrivate ? "private" : "public"
+    },
+    display_name: { value: name, of: (one) => one.displayName },
+    note: { value: note, of: (one) => one.note },
+    rules: { value: rules, of: (one) => one.rules },
+    joining: { value: Values.oneOf(Groups.joinings), of: (one) => one.joining },
+    posting: { value: Values.oneOf(Groups.postings), of: (one) => one.posting },
+    discoverable: { value: Values.flag, of: (one) => one.discoverable },
+    custom: { value: custom, of: (one) => one.custom && CustomFields.valueOf(one.custom) },
+    created_at: createdAt
+  },
+  member: {
+    group,
+    person: { value: personId, column: "person", isRequired: true, namesReaders: true },
+    role: { value: Values.oneOf(Groups.roles), of: (member) => member.role },
+    created_at: createdAt
+  },
+  ban: {
+    group,
+    banned: { value: personId, column: "person", isRequired: true, namesReaders: true },
+    created_at: createdAt
+  },
   feed_follow: {
     follower: { value: personId, column: "person", isRequired: true },
     feed: { value: feed, column: "other", isRequired: true, of: ({ tag }) => Feeds.ofTag(tag)?.name },
@@ -173,14 +209,17 @@ export const fields = {
     visibility: {
       ...visibility,
       value: Values.oneOf(["public", "unlisted", "private", ...Audience.ownNames]),
+      column: "visibility",
       mostPrivate: "only_me",
-      of: (post) => Audience.ownNameOf(Audience.of(post)) ?? post.visibility
+      of: (post) => Audience.ownNameOf(Audience.of(post)) ?? Audience.shownAs(Audience.of(post))
     },
+    group: { value: personId, column: "group", restrictsAudience: true, namesReaders: true, of: (post) => post.group },
     spoiler_text: { value: Values.text, of: (post) => post.spoiler },
     sensitive: { value: Values.flag, of: ({ sensitive, spoiler }) => sensitive || spoiler ? sensitive : undefined },
     language: { value: language, of: (post) => post.language },
     custom: part("custom", custom, CustomFields.valueOf),
     activity_type: part("activityType", activityType),
+    shown_at: part("shownAt", Values.time, (stored) => new Date(stored).toISOString()),
     content_type: part("format", format, (stored) => contentTypes[stored]),
     reply_policy: { ...part("replyPolicy", replyPolicy), mostPrivate: "nobody" },
     quote_approval_policy: { ...part("quotePolicy", quotePolicy), mostPrivate: "nobody" },

@@ -1,5 +1,5 @@
 /**
- * Imports an app's people, follows, posts, pictures, likes, reposts, blocks and mutes. What the app has already is skipped.
+ * Imports an app's people, groups, follows, posts, pictures, likes, reposts, blocks and mutes. What the app has already is skipped.
  * So an interrupted import can simply be run again. Running servers watch the progress, and reload what changed.
  */
 import * as PostText from "@rookery/domain/formatting/PostText"
@@ -11,6 +11,7 @@ import * as TerminalText from "@rookery/domain/text/TerminalText"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
 import { languageOf } from "@rookery/front/http/input/Input"
 import { AppStore } from "@rookery/store/apps/AppStore"
+import * as ImportGroups from "@rookery/store/imports/ImportGroups"
 import type { Hiding } from "@rookery/store/imports/ImportHiding"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import * as ImportWriter from "@rookery/store/imports/ImportWriter"
@@ -50,7 +51,10 @@ export interface Tally {
 
 export const plurals: Record<Staging.Kind, string> = {
   person: "people",
+  group: "groups",
   follow: "follows",
+  member: "members of groups",
+  ban: "bans from groups",
   feed_follow: "follows of feeds",
   post: "posts",
   like: "likes",
@@ -61,6 +65,8 @@ export const plurals: Record<Staging.Kind, string> = {
 
 /** Bounds the lines in memory. */
 const JOINED_BATCHES_MAX = 8
+/** Each group takes a savepoint, and a transaction with more than 64 slows down all others. */
+const GROUPS_AT_ONCE = 50
 const LINES_SHOWN = 10
 
 /** Returns the other cells for an import of the app, whose option is `spreads`. Undefined without a site. */
@@ -173,6 +179,29 @@ const personOf = ({ at, data, id }: Staging.Staged): ImportWriter.Person => {
   }
 }
 
+const groupOf = ({ at, data, id }: Staging.Staged): ImportGroups.EarlierGroup => {
+  const { custom, display_name = "", joining = "invitation", note = "", ...group } = JSON.parse(data) as Line<"group">
+  return {
+    externalId: id!,
+    at,
+    username: group.username!,
+    visibility: group.visibility!,
+    displayName: display_name,
+    note,
+    rules: group.rules ?? "",
+    joining,
+    posting: group.posting ?? "members",
+    discoverable: group.discoverable ?? joining !== "invitation",
+    custom
+  }
+}
+
+const rolesOf = (batch: ReadonlyArray<Staging.Resolved>): ReadonlyArray<ImportGroups.Role> =>
+  batch.flatMap(({ account, data, otherAccount: group }) => {
+    const { role = "member" } = JSON.parse(data) as Line<"member">
+    return account === null || group === null || role === "member" ? [] : [{ group, account, role }]
+  })
+
 const namesTaken = (usernames: ReadonlyArray<string>): AdminError =>
   new AdminError({
     message: `${ImportPeople.some(usernames)}: these usernames were taken meanwhile; ${ImportPeople.STAYS}`
@@ -201,12 +230,12 @@ const postOf = ({ app, options, rules }: Run, staged: Staging.Resolved, author: 
   const { at, data, id } = staged
   const post = JSON.parse(data) as Line<"post">
   const [text, spoiler] = [post.text?.toWellFormed() ?? "", post.spoiler_text?.toWellFormed() ?? ""]
-  const parts = Result.getOrThrow(Records.partsOf(post))
+  const parts = Result.getOrThrow(Records.partsOf(post, staged.groupAccount ?? undefined))
   const draft = {
     text,
     spoiler,
     sensitive: post.sensitive ?? spoiler !== "",
-    visibility: Audience.storedFor(post.visibility ?? "public"),
+    visibility: staged.isInPrivateGroup ? Audience.storedWithMark : Audience.storedFor(post.visibility ?? "public"),
     language: languageOf(post.language ?? "") ?? null,
     mentions: PostText.namesOf({ text, parts }, options.host),
     replyTo: null,
@@ -214,7 +243,8 @@ const postOf = ({ app, options, rules }: Run, staged: Staging.Resolved, author: 
     app: app.client
   }
   // Only public posts enter feeds.
-  const inheritsVisibility = post.visibility === undefined && (post.feeds ?? []).length === 0
+  const inheritsVisibility = post.visibility === undefined && post.group === undefined &&
+    (post.feeds ?? []).length === 0
   return {
     externalId: id!,
     author,
@@ -227,9 +257,11 @@ const postOf = ({ app, options, rules }: Run, staged: Staging.Resolved, author: 
   }
 }
 
-/** Undefined for a post whose author is gone. */
+/** Undefined for a post whose author or group is gone. */
 const postsOf = (run: Run, batch: ReadonlyArray<Staging.Resolved>) =>
-  batch.map((staged) => staged.account === null ? undefined : postOf(run, staged, staged.account))
+  batch.map((staged) =>
+    staged.account === null || (staged.group && !staged.groupAccount) ? undefined : postOf(run, staged, staged.account)
+  )
 
 const writePosts = (writer: ImportWriter.Writer<AdminError>, batch: Readonly<ReturnType<typeof postsOf>>) =>
   Effect.map(writer.posts(batch.filter((post) => post !== undefined)), (written) => ({
@@ -321,9 +353,14 @@ export const importData = Effect.fnUntraced(
     if (site !== undefined) {
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))
     }
+    const groupBatches = Stream.grouped(Stream.flattenIterable(staging.groups), GROUPS_AT_ONCE)
+    const groups = yield* writeAll("groups", counts.group, groupBatches, (batch) => writer.groups(batch.map(groupOf)))
     yield* staging.analyzePeople
+    if (site !== undefined) {
+      yield* Stream.runForEach(staging.namedGroups, (some) => site.awaitGroups(some.map(({ account }) => account)))
+    }
     const profilePictures = yield* PictureImport.writeProfiles(writer, staging, counts.person)
-    const tooMany = { follow: 0, feed_follow: 0, like: 0, repost: 0, block: 0, mute: 0 }
+    const tooMany = { follow: 0, member: 0, ban: 0, feed_follow: 0, like: 0, repost: 0, block: 0, mute: 0 }
     const tally = (kind: keyof typeof tooMany) => (written: ImportWrites.Limited): number => {
       tooMany[kind] += written.tooMany
       return written.count
@@ -338,6 +375,20 @@ export const importData = Effect.fnUntraced(
       counts.follow,
       forCells(site, staging.pairs("follow")),
       (batch) => Effect.map(writer.follows(edgesOf(batch)), tally("follow"))
+    )
+    const bans = yield* writeAll(plurals.ban, counts.ban, staging.ofGroups("ban"), (batch) => {
+      const blocks = edgesOf(batch).map(({ followee, follower }) => ({ account: followee, target: follower }))
+      return Effect.map(writer.blocksAndMutes(blocks), tally("ban"))
+    })
+    const members = yield* writeAll(
+      plurals.member,
+      counts.member,
+      staging.ofGroups("member"),
+      (batch) =>
+        Effect.andThen(
+          ImportGroups.giveRoles(sql, rolesOf(batch)),
+          Effect.map(writer.follows(edgesOf(batch)), tally("member"))
+        )
     )
     const feeds = yield* writeAll(
       plurals.feed_follow,
@@ -385,6 +436,9 @@ export const importData = Effect.fnUntraced(
     return {
       people: persons,
       profilePictures,
+      groups,
+      members,
+      bans,
       follows,
       feeds,
       posts,

@@ -1,6 +1,7 @@
 /** Reads one line of an import by the table in Fields.ts, and checks what can be checked in it alone. */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import * as PostText from "@rookery/domain/formatting/PostText"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { postCharacters } from "@rookery/domain/instance/OptionLimits"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
@@ -9,7 +10,7 @@ import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
-import { type Kind, kinds, type Staged } from "@rookery/store/imports/Staging"
+import { groupKinds, type Kind, kinds, type Staged } from "@rookery/store/imports/Staging"
 import { Predicate, Result } from "effect"
 import * as Fields from "./Fields.ts"
 import type { Rules } from "./Rules.ts"
@@ -51,8 +52,8 @@ const valuesOf = (kind: Kind, given: Line, rules: Rules): Read<Line> => {
 }
 
 /** Returns all that a post stores in its parts. */
-export const partsOf = (post: Fields.Line<"post">): Read<PartsBlob.PartsBlob | undefined> => {
-  const changes: Line = { createdAt: post.created_at, externalId: post.id }
+export const partsOf = (post: Fields.Line<"post">, group?: AccountId): Read<PartsBlob.PartsBlob | undefined> => {
+  const changes: Line = { createdAt: post.created_at, externalId: post.id, group }
   if (post.visibility === "only_me") changes.onlyMe = true
   // Until its root is found.
   if (post.visibility === "comment") changes.onlyMe = "orphan"
@@ -76,6 +77,9 @@ const problemOfPost = (post: Fields.Line<"post">, { app, hasAudiences }: Rules):
   const visibility = Audience.storedFor(post.visibility ?? "public")
   if (visibility === Audience.storedWithMark && !hasAudiences) {
     return `visibility: ${post.visibility} is available once the server's upgrade is finished`
+  }
+  if (visibility === Audience.storedWithMark && post.group !== undefined) {
+    return `group: a post with the visibility ${post.visibility} is in none`
   }
   if (!hasContent(text, post.custom, post.pictures)) return "text: is empty"
   if (!TextLength.fitsInPost(withShortNames(text), postCharacters.max, post.spoiler_text)) {
@@ -117,7 +121,10 @@ export const stage = (number: number, given: unknown, rules: Rules): Read<Checke
   return Result.flatMap(valuesOf(kind, given as Line, rules), (line) => {
     const problem = problems[kind]?.(line, rules)
     if (problem !== undefined) return Result.fail(problem)
-    const other = kind === "person" ? (line as Fields.Line<"person">).username!.toLowerCase() : null
+    if (!rules.hasGroups && (groupKinds.has(kind) || "group" in line)) {
+      return Result.fail("groups can be imported once the server's upgrade is finished")
+    }
+    const other = kind === "person" || kind === "group" ? (line as Fields.Line<"person">).username!.toLowerCase() : null
     const data = kind === "follow" || kind === "feed_follow" ? "" : JSON.stringify(line)
     const staged: Checked = {
       kind,
@@ -127,7 +134,9 @@ export const stage = (number: number, given: unknown, rules: Rules): Read<Checke
       other,
       at: rules.now,
       data,
-      files: filesOf(line)
+      files: filesOf(line),
+      // Only public posts enter feeds.
+      ..."feeds" in line && { visibility: "public" }
     }
     for (const [name, { column }] of Fields.of(kind)) {
       if (column !== undefined && name in line) Object.assign(staged, { [column]: line[name] })

@@ -19,11 +19,20 @@ export interface Rules extends Given {
   readonly shortcodes: ReadonlySet<string>
   /** Whether every process knows comments and "only me". One of 0.11 would store them as messages. */
   readonly hasAudiences: boolean
+  /** Whether every process can take imported groups. */
+  readonly hasGroups: boolean
 }
 
 export const load = Effect.fnUntraced(function*({ dates }: Given, app: bigint, now: number) {
   const emoji = yield* (yield* ArtworkStore.make).emoji
-  const hasAudiences = yield* (yield* FeatureLevelStore.make).allEverywhere("audiences")
-  const rules: Rules = { now, app, dates, hasAudiences, shortcodes: new Set(emoji.map(({ shortcode }) => shortcode)) }
+  const levels = yield* FeatureLevelStore.make
+  const rules: Rules = {
+    now,
+    app,
+    dates,
+    hasAudiences: yield* levels.allEverywhere("audiences"),
+    hasGroups: yield* levels.allEverywhere("importedGroups"),
+    shortcodes: new Set(emoji.map(({ shortcode }) => shortcode))
+  }
   return rules
 })

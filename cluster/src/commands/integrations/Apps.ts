@@ -6,7 +6,8 @@ import * as AppJson from "@rookery/front/features/apps/AppJson"
 import * as Management from "@rookery/front/features/apps/Management"
 import { ApiError } from "@rookery/front/http/Errors"
 import { type AppKey, AppStore } from "@rookery/store/apps/AppStore"
-import { Console, Effect, Option } from "effect"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import { Console, Effect, Option, Record } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminInvalidations from "../../admin/AdminInvalidations.ts"
@@ -75,11 +76,32 @@ const spread = Command.make("spread", { app, off, reason }, (input) =>
     }`
   }))).pipe(Command.withDescription("Spread an app's new accounts over the cells of its site"))
 
+const switchFlags = Record.map(
+  Apps.switches,
+  (effect, name) =>
+    Flag.Literals(name.replace("_", "-"), ["true", "false"]).pipe(
+      Flag.optional,
+      Flag.withDescription(`whether ${effect}`)
+    )
+)
+
+const set = Command.make(
+  "set",
+  { app, reason, ...switchFlags },
+  ({ app: name, reason, ...given }) =>
+    run(Effect.fnUntraced(function*(apps) {
+      const wanted = Record.map(Record.getSomes(given), (value) => value === "true")
+      const [levels, before] = [yield* FeatureLevelStore, yield* named(apps, name)]
+      const { switches } = yield* Management.setSwitches(apps, levels, before, wanted, { by: null, reason })
+      return Apps.switchNames.map((one) => `${one}: ${switches.includes(one)}`).join("\n")
+    }))
+).pipe(Command.withDescription("Turn an app's switches on or off, and show them"))
+
 const remove = Command.make("remove", { app, reason }, (input) =>
   run(Effect.fnUntraced(function*(store) {
     yield* Management.removeApp(store, yield* named(store, input.app), { by: null, reason: input.reason })
     return `removed the app ${TerminalText.quoted(input.app)}`
-  }))).pipe(Command.withDescription("Remove an app that has no keys and no accounts"))
+  }))).pipe(Command.withDescription("Remove an app that has no keys, accounts or groups"))
 
 const terms = {
   kind: Flag.Literals("kind", Apps.keyKinds).pipe(
@@ -139,5 +161,5 @@ const keys = Command.make("keys").pipe(
 
 export const command = Command.make("apps").pipe(
   Command.withDescription("Manage apps that have accounts of their own, and their keys"),
-  Command.withSubcommands([list, add, spread, remove, keys])
+  Command.withSubcommands([list, add, set, spread, remove, keys])
 )

@@ -69,10 +69,13 @@ export const command = Command.make(
     )
     const {
       badLines,
+      bans,
       blocks,
       feeds,
       follows,
+      groups,
       likes,
+      members,
       mutes,
       orphans,
       people,
@@ -85,6 +88,11 @@ export const command = Command.make(
       describe("people", people),
       profilePictures.lines > 0 && describe("profile pictures", profilePictures),
       describe("follows", { ...follows, lines: follows.lines - tooMany.follow }),
+      groups.lines > 0 && describe("groups", groups),
+      members.lines > 0 && describe("members of groups", { ...members, lines: members.lines - tooMany.member }),
+      tooMany.member > 0 && `further members: ${count(tooMany.member)} left out, since ${tooManyFollows}`,
+      bans.lines > 0 && describe("bans from groups", { ...bans, lines: bans.lines - tooMany.ban }),
+      tooMany.ban > 0 && `further bans: ${count(tooMany.ban)} left out, since a group's list of bans is full`,
       feeds.lines > 0 && describe("follows of feeds", { ...feeds, lines: feeds.lines - tooMany.feed_follow }),
       describe("posts", posts),
       likes.lines > 0 && describe("likes", likes),
@@ -107,6 +115,6 @@ export const command = Command.make(
   }, Effect.scoped)
 ).pipe(
   Command.withDescription(
-    "Import an app's people, follows, posts, pictures, likes, reposts, blocks and mutes. Nobody is notified. If interrupted, run it again"
+    "Import an app's people, groups, follows, posts, pictures, likes, reposts, blocks and mutes. Nobody is notified. If interrupted, run it again"
   )
 )

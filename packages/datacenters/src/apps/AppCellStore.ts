@@ -38,12 +38,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
             WHERE m.account IS NULL OR (SELECT a.gone OR a.username <> '' FROM accounts a WHERE a.id = m.account)) LIMIT 1`,
         (missing) => missing.length === 0
       ),
-    /** Returns those of the accounts that are the app's, belong to this cell, and are not being deleted. */
+    /** Whether all these groups have arrived here. */
+    hasGroups: (groups: ReadonlyArray<AccountId>) =>
+      Effect.map(
+        sql`
+          SELECT FROM unnest(${int8s(groups)}) AS given (id) WHERE NOT EXISTS (
+            SELECT FROM groups g JOIN accounts a ON a.id = g.account WHERE g.account = given.id AND (a.gone OR a.username <> ''))
+          LIMIT 1`,
+        (missing) => missing.length === 0
+      ),
+    /** Returns those of the accounts that are the app's people or groups, belong to this cell, and are not being deleted. */
     writable: (app: bigint, accounts: ReadonlyArray<AccountId>) =>
       Effect.map(
         sql<{ id: AccountId }>`
-          SELECT a.id FROM accounts a CROSS JOIN LATERAL ${byAccount(sql, app, "a.id")} m
-          WHERE a.id = ANY(${int8s(accounts)}) AND NOT a.remote
+          SELECT a.id FROM accounts a WHERE a.id = ANY(${int8s(accounts)}) AND NOT a.remote
+            AND (EXISTS ${byAccount(sql, app, "a.id")} OR (SELECT app FROM app_groups WHERE account = a.id) = ${app})
             AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id)`,
         (rows) => new Set(rows.map(({ id }) => id))
       )

@@ -146,6 +146,8 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
           Effect.catchTag(["DatacenterUnreachable", "NotCaughtUp"], () => Effect.succeed(false)),
           Effect.provideService(SqlClient.SqlClient, sql)
         ),
+    ofGroup: (app, externalId) =>
+      Effect.map(apps.groupOf(app.id, externalId), (id) => id ? Datacenters.ownerOf(datacenters, id) : undefined),
     peek: (app, externalId) => {
       const entry = cached.get(`${app.id}:${externalId}`)
       return entry !== undefined && entry.until > performance.now() ? entry.cell : undefined

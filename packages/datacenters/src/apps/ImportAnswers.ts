@@ -104,6 +104,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, sett
       return { yes: (yield* findApp(app)) !== undefined && (yield* store.hasProfiles(app, items)) }
     })
   )
+  yield* on(AppRequests.knowsGroups, (_, groups) => Effect.map(store.hasGroups(groups), (yes) => ({ yes })))
   yield* on(
     AppRequests.people,
     Effect.fnUntraced(function*(app, people, from) {

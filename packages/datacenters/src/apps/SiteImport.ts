@@ -215,6 +215,7 @@ export const make = Effect.fnUntraced(
           )
         )
       }),
+      groups: here.groups,
       profilePictures: (pictures) =>
         Effect.map(
           byCell(pictures, ({ account }) => cellOf(account), (cell, some) =>
@@ -262,24 +263,33 @@ export const make = Effect.fnUntraced(
         )
     })
 
-    const site: Site<E> = {
-      cells: spreads ? 1 + others.length : 1,
-      around,
-      postsElsewhere: (ids) => findIn(others, ids.map((externalId) => ({ externalId, author: null }))),
-      awaitPeople: Effect.fnUntraced(function*(ids) {
+    /** Waits until every cell says that it has the items. */
+    const awaitAll = <T>(
+      what: string,
+      kind: JsonMessage.RequestKind<Batch<T>, { readonly yes: boolean }>,
+      areHere: (items: ReadonlyArray<T>) => Write<boolean, E>
+    ) =>
+      Effect.fnUntraced(function*(items: ReadonlyArray<T>) {
         for (const cell of [own, ...others]) {
           const knows: Write<boolean, E> = cell === own
-            ? store.hasProfiles(app.id, ids)
-            : send(cell, AppRequests.knows, ids).pipe(
+            ? areHere(items)
+            : send(cell, kind, items).pipe(
               // A cell that is copying many people may be slow.
-              Effect.retry({ times: ids.length > 0 ? 3 : 0 }),
+              Effect.retry({ times: items.length > 0 ? 3 : 0 }),
               Effect.map((all) => all.every(({ yes }) => yes))
             )
           if (yield* Effect.repeat(knows, { until: (yes) => yes, schedule: whileCopying })) continue
           const name = Topology.nameOf(topology, cell)
-          return yield* refuse(`${name} has not received the app's people: see "rookery datacenters status"`)
+          return yield* refuse(`${name} has not received the app's ${what}: see "rookery datacenters status"`)
         }
       })
+
+    const site: Site<E> = {
+      cells: spreads ? 1 + others.length : 1,
+      around,
+      postsElsewhere: (ids) => findIn(others, ids.map((externalId) => ({ externalId, author: null }))),
+      awaitPeople: awaitAll("people", AppRequests.knows, (ids) => store.hasProfiles(app.id, ids)),
+      awaitGroups: awaitAll("groups", AppRequests.knowsGroups, store.hasGroups)
     }
     return site
   }

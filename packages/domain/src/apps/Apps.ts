@@ -17,6 +17,18 @@ export const requestsPerMinuteMax = 10_000_000
 export const keyKinds = ["server", "signing"] as const
 export type KeyKind = (typeof keyKinds)[number]
 
+/** What the owner can turn on for an app. The names are stored, and are those of the API. */
+export const switches = {
+  protect_fields: "only its server keys write the custom fields, activity types and ids of its accounts' posts",
+  public_ids: "its signed tokens may name its accounts, posts and groups by its own ids",
+  user_groups: "its signed tokens may create groups on a server with BACKEND_ONLY"
+} as const
+export type Switch = keyof typeof switches
+export const switchNames = Object.keys(switches) as ReadonlyArray<Switch>
+
+/** Most people whose membership of a group one request sets. */
+export const membersAtOnce = 1_000
+
 export const externalIdMax = 128
 
 export const externalIdRule = `must have 1 to ${externalIdMax} visible ASCII characters, without spaces`

@@ -50,7 +50,9 @@ const fields = {
   /** Who may quote this post besides its author. Without it, everybody may. */
   quotePolicy: Schema.Literals(["followers", "nobody"]),
   /** Who may reply in the thread that begins with this post. Without it, everybody may. SQL reads it too. */
-  replyPolicy: Schema.Literals(["followers", "mentioned", "nobody"])
+  replyPolicy: Schema.Literals(["followers", "mentioned", "nobody"]),
+  /** The time that an app's server wants shown, in milliseconds since 1970. Nothing is ordered or timed by it. */
+  shownAt: Schema.Int
 } satisfies Fields
 
 type Fields = Record<string, Schema.Codec<unknown, unknown>>
@@ -108,6 +110,10 @@ export const replaceText = (blob: PartsBlob.PartsBlob | undefined): boolean => {
 /** When a post was written, in milliseconds since 1970. */
 export const createdAt = (id: PostId, blob: PartsBlob.PartsBlob | undefined): number =>
   (blob?.includes('"createdAt":') === true ? read(blob).createdAt : undefined) ?? Snowflake.millisOf(id)
+
+/** The time that clients get as a post's `created_at`. */
+export const shownAt = (id: PostId, blob: PartsBlob.PartsBlob | undefined): number =>
+  (blob?.includes('"shownAt":') === true ? read(blob).shownAt : undefined) ?? createdAt(id, blob)
 
 /** Dates a new post whose id is ahead of the clock by `leadMillis`. If its parts are full, it keeps the id's time. */
 export const dated = <A extends { readonly parts?: PartsBlob.PartsBlob }>(

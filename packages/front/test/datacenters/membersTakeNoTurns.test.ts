@@ -14,7 +14,7 @@ const replicated = {
     reports safety_modes sign_ups access_changes`,
   ofGroups: `deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups
     important_posts thread_locks group_removals`,
-  ofApps: "app_accounts app_datacenters app_keys app_placements apps",
+  ofApps: "app_accounts app_datacenters app_groups app_keys app_placements app_switches apps",
   forRevocationsAndEarlierVersions: "post_links quotes"
 }
 

@@ -37,7 +37,7 @@ export const emailKey = (email: string): string => EmailSpellings.keyOf(storable
 const takenBy = (error: SqlError.SqlError): TakenField | undefined => {
   if (error.reason._tag !== "UniqueViolation") return undefined
   if (error.reason.constraint === "accounts_username_taken") return "username"
-  if (error.reason.constraint === "app_accounts_pkey") return "username"
+  if (["app_accounts_pkey", "app_groups_pkey"].includes(error.reason.constraint)) return "username"
   return error.reason.constraint === "accounts_email_taken" ? "email" : undefined
 }
 
@@ -188,6 +188,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         Effect.map(
           sql<{ id: AccountId }>`SELECT id FROM accounts WHERE id = ANY(${int8s(ids)}) AND username <> '' AND NOT gone`,
           (rows) => rows.map(({ id }) => id)
+        ),
+      /** Whether the account belongs to an app that has the switch `protect_fields`. */
+      hasProtectedFields: (id: AccountId): Sql<boolean> =>
+        Effect.map(
+          sql`SELECT FROM app_switches WHERE name = 'protect_fields' AND app = (SELECT app FROM app_accounts WHERE account = ${id})`,
+          (rows) => rows.length > 0
         ),
       /** Leaves out the accounts of other datacenters. */
       ownCounters: (ids: ReadonlyArray<AccountId>) => selectOwnCounters(sql, ids),

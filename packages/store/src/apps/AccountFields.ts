@@ -4,7 +4,12 @@ import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import { Effect, Result } from "effect"
 import type { SqlClient } from "effect/sql"
 
+/** The triggers that replicate a profile fire only for certain columns, and `note` is one of them. */
+const setCustom = (sql: SqlClient.SqlClient, account: AccountId, custom: string | null) =>
+  Effect.asVoid(sql`UPDATE accounts SET custom = ${custom}, note = note WHERE id = ${account} AND NOT remote`)
+
 export const make = (sql: SqlClient.SqlClient) => ({
+  setCustom: (account: AccountId, custom: string | null) => setCustom(sql, account, custom),
   /** Applies a merge patch to an account of this datacenter. Returns why it is refused, if it is. */
   mergeCustom: (account: AccountId, patch: string) =>
     sql.withTransaction(Effect.gen(function*() {
@@ -13,10 +18,7 @@ export const make = (sql: SqlClient.SqlClient) => ({
       const merged = CustomFields.merged(row?.custom ?? undefined, patch)
       if (Result.isFailure(merged)) return merged.failure
       const custom = CustomFields.hasAny(merged.success) ? merged.success : null
-      // The triggers that replicate a profile fire only for certain columns, and `note` is one of them.
-      if (row !== undefined && row.custom !== custom) {
-        yield* sql`UPDATE accounts SET custom = ${custom}, note = note WHERE id = ${account}`
-      }
+      if (row !== undefined && row.custom !== custom) yield* setCustom(sql, account, custom)
       return undefined
     }))
 })

@@ -100,9 +100,10 @@ export const make = (sql: SqlClient.SqlClient) => ({
           OR NOT EXISTS (SELECT FROM accounts a WHERE a.id = given.id AND NOT a.gone)`,
       (rows) => new Set(rows.map(({ id }) => id))
     ),
-  /** Returns the apps of the accounts, with their ids for them. Leaves out accounts of no app. */
+  /** Returns the apps of people and groups, with their ids for them. Leaves out accounts of no app. */
   linksOf: (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AppAccount>> => sql<AppAccount>`
-      SELECT app, external_id AS "externalId", account FROM app_accounts WHERE account = ANY(${int8s(accounts)})`,
+      SELECT app, external_id AS "externalId", account FROM app_accounts WHERE account = ANY(${int8s(accounts)})
+      UNION ALL SELECT app, external_id, account FROM app_groups WHERE account = ANY(${int8s(accounts)})`,
   /** Lets a new account have the id of a deleted one. */
   freeExternalId: (app: bigint, externalId: string): Sql<void> =>
     Effect.asVoid(sql`

@@ -1,5 +1,5 @@
 /** The apps that the owner has added, and their keys. Every datacenter has them. Each change is in the moderation log. */
-import { appsMax, type KeyKind, keysPerAppMax } from "@rookery/domain/apps/Apps"
+import { appsMax, type KeyKind, keysPerAppMax, type Switch, switchNames } from "@rookery/domain/apps/Apps"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { inTurn } from "../community/Writes.ts"
@@ -7,6 +7,7 @@ import { operations, type Sql, storable, type Stored } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import * as AccountFields from "./AccountFields.ts"
 import * as AppAccounts from "./AppAccounts.ts"
+import * as AppGroups from "./AppGroups.ts"
 import * as AppMessageRows from "./AppMessageRows.ts"
 import * as AppPosts from "./AppPosts.ts"
 
@@ -28,6 +29,8 @@ export interface App {
   readonly spreads?: boolean | null
   /** The numbers of the other datacenters that it has chosen for some of its accounts. */
   readonly chosen?: ReadonlyArray<number>
+  /** Those that are on. */
+  readonly switches: ReadonlyArray<Switch>
   readonly createdAt: Date
 }
 
@@ -43,13 +46,17 @@ export interface AppKey {
   readonly createdAt: Date
 }
 
+/** Switches that are left out stay as they are. */
+export type Switches = { readonly [Name in Switch]?: boolean | undefined }
+
 type Audit = ModerationLog.AuditInfo
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const write = inTurn(sql)
   const apps = sql`
     SELECT a.id, a.name, a.datacenter, a.datacenter = own_datacenter() AS "isOwn", c.id AS client,
-      coalesce(p.spreads, CASE WHEN chosen <> '{}' THEN false END) AS spreads, chosen, a.created_at AS "createdAt"
+      coalesce(p.spreads, CASE WHEN chosen <> '{}' THEN false END) AS spreads, chosen, a.created_at AS "createdAt",
+      ARRAY(SELECT s.name FROM app_switches s WHERE s.app = a.id ORDER BY 1) AS switches
     FROM apps a LEFT JOIN app_placements p ON p.app = a.id
       LEFT JOIN oauth_apps c ON c.client_id = 'app:' || a.id,
       LATERAL (SELECT ARRAY(SELECT datacenter::int FROM app_datacenters WHERE app = a.id) AS chosen) d`
@@ -80,11 +87,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const remove = Effect.fnUntraced(function*(app: App, audit: Audit) {
     const inUse = yield* sql`
       SELECT 1 WHERE EXISTS (SELECT FROM app_keys WHERE app = ${app.id})
-        OR EXISTS (SELECT FROM app_accounts WHERE app = ${app.id} AND account IS NOT NULL)`
+        OR EXISTS (SELECT FROM app_accounts WHERE app = ${app.id} AND account IS NOT NULL)
+        OR EXISTS (SELECT FROM app_groups WHERE app = ${app.id} AND account IS NOT NULL)`
     if (inUse.length > 0) return false
     yield* sql`DELETE FROM apps WHERE id = ${app.id}`
     yield* sql`DELETE FROM app_datacenters WHERE app = ${app.id}`
     yield* sql`DELETE FROM app_placements WHERE app = ${app.id}`
+    yield* sql`DELETE FROM app_switches WHERE app = ${app.id}`
     yield* ModerationLog.record(sql, audit, "remove_app", { subject: app.name })
     return true
   })
@@ -98,6 +107,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     if (changed.length === 0) return app
     yield* ModerationLog.record(sql, audit, "change_app", { subject: `${app.name} spread_accounts=${spreads}` })
     return { ...app, spreads }
+  })
+
+  const setSwitches = Effect.fnUntraced(function*(app: App, wanted: Switches, audit: Audit) {
+    for (const name of switchNames) {
+      const isOn = wanted[name]
+      if (isOn === undefined) continue
+      const changed = yield* isOn
+        ? sql`INSERT INTO app_switches SELECT id, ${name} FROM apps WHERE id = ${app.id} ON CONFLICT DO NOTHING RETURNING 1`
+        : sql`DELETE FROM app_switches WHERE app = ${app.id} AND name = ${name} RETURNING 1`
+      const subject = `${app.name} ${name}=${isOn}`
+      if (changed.length > 0) yield* ModerationLog.record(sql, audit, "change_app", { subject })
+    }
+    return (yield* find(String(app.id))) ?? app
   })
 
   const addKey = Effect.fnUntraced(function*(app: App, key: Omit<AppKey, "app" | "createdAt">, audit: Audit) {
@@ -132,16 +154,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ),
       ...AccountFields.make(sql),
       ...AppAccounts.make(sql),
+      ...AppGroups.make(sql),
       ...AppMessageRows.make(sql),
       ...AppPosts.make(sql)
     }),
     /** This datacenter becomes the app's. */
     add: (name: string, audit: Audit): Stored<App | "NameTaken" | "TooMany"> => write("AppStore.add", add(name, audit)),
-    /** Returns false, and changes nothing, if the app has keys or accounts. */
+    /** Returns false, and changes nothing, if the app has keys, accounts or groups. */
     remove: (app: App, audit: Audit): Stored<boolean> => write("AppStore.remove", remove(app, audit)),
     /** Accounts that exist stay where they are. */
     setSpreads: (...given: Parameters<typeof setSpreads>): Stored<App> =>
       write("AppStore.setSpreads", setSpreads(...given)),
+    setSwitches: (...given: Parameters<typeof setSwitches>): Stored<App> =>
+      write("AppStore.setSwitches", setSwitches(...given)),
     /** Returns undefined if the app has `keysPerAppMax`. */
     addKey: (...given: Parameters<typeof addKey>): Stored<AppKey | undefined> =>
       write("AppStore.addKey", addKey(...given)),

@@ -20,6 +20,18 @@ export const appTables: Tables = {
     },
     technical: "app id_hash account deleted_account"
   },
+  app_groups: {
+    purpose: "Links an app's id for a group to its account. Of a deleted group, only the hash stays.",
+    bound: "forGood",
+    erasure: { keptAs: "hashes of an app's ids" },
+    returns: {
+      accounts: "account",
+      onConflict: `(app, id_hash) DO UPDATE
+        SET (external_id, account) = (excluded.external_id, excluded.account) WHERE t.account IS NULL`
+    },
+    technical: "app id_hash external_id account"
+  },
+  app_switches: { purpose: "The switches that are on for each app.", bound: "content", technical: "app name" },
   app_messages: {
     purpose: "An app's own notifications.",
     bound: "expiry",

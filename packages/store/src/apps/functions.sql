@@ -22,6 +22,7 @@ CREATE TRIGGER added_or_removed AFTER INSERT OR DELETE ON apps FOR EACH ROW EXEC
 CREATE FUNCTION app_account_erased() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   UPDATE app_accounts SET external_id = NULL, account = NULL, deleted_account = OLD.id WHERE account = OLD.id;
+  UPDATE app_groups SET external_id = NULL, account = NULL WHERE account = OLD.id;
   RETURN NULL;
 END $$;
 CREATE TRIGGER withdrawn_from_app AFTER DELETE ON accounts FOR EACH ROW

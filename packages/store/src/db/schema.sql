@@ -309,6 +309,17 @@ CREATE TABLE app_datacenters (
 ALTER TABLE app_datacenters ADD CONSTRAINT app_datacenters_pkey PRIMARY KEY (app, datacenter);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_datacenters DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'datacenter');
 
+-- Links an app's id for a group to its account. Of a deleted group, only the hash stays.
+CREATE TABLE app_groups (
+  app bigint NOT NULL,
+  id_hash text NOT NULL,
+  external_id text,
+  account bigint
+);
+ALTER TABLE app_groups ADD CONSTRAINT app_groups_pkey PRIMARY KEY (app, id_hash);
+CREATE INDEX app_groups_of_account ON app_groups USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'id_hash');
+
 -- The server keys and signing keys of apps.
 CREATE TABLE app_keys (
   id text NOT NULL,
@@ -348,6 +359,14 @@ CREATE TABLE app_placements (
 );
 ALTER TABLE app_placements ADD CONSTRAINT app_placements_pkey PRIMARY KEY (app);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_placements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app');
+
+-- The switches that are on for each app.
+CREATE TABLE app_switches (
+  app bigint NOT NULL,
+  name text NOT NULL
+);
+ALTER TABLE app_switches ADD CONSTRAINT app_switches_pkey PRIMARY KEY (app, name);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_switches DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'name');
 
 -- The likes, reposts, follows of feeds, blocks, mutes and profile pictures that an app's people took back, which no import restores.
 CREATE TABLE app_undos (

@@ -8,8 +8,8 @@ import { edgeChange, flagColumns } from "../relations/EdgeChange.ts"
 
 /** What a group has in addition to a new account. */
 export interface NewGroup {
-  /** A person of this datacenter. */
-  readonly owner: AccountId
+  /** A person of this datacenter, or an app with its id for the group. */
+  readonly owner: AccountId | { readonly app: bigint; readonly externalId: string }
   readonly visibility: GroupVisibility
   readonly joining: Joining
   readonly posting?: Posting
@@ -57,5 +57,7 @@ export const create = (
       UPDATE accounts SET note = ${storable(group.note)}, discoverable = ${group.discoverable}
       WHERE id = ${id}`
     yield* silence(sql, id)
-    yield* addOwner(sql, id, group.owner)
+    const { owner } = group
+    yield* typeof owner === "bigint" ? addOwner(sql, id, owner) : sql`
+      INSERT INTO app_groups VALUES (${owner.app}, external_id_hash(${owner.externalId}), ${owner.externalId}, ${id})`
   }))

@@ -1,5 +1,6 @@
 /** What statements about posts, timelines and follows need to know of groups. Arguments of type string are SQL. */
 import type { SqlClient, Statement } from "effect/sql"
+import { hasRow } from "../db/Lookups.ts"
 import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"
 import { ofAuthor } from "../timelines/AuthorIndexes.ts"
 
@@ -7,6 +8,9 @@ export const isGroup = (account: string): string => `EXISTS (SELECT FROM groups 
 
 /** Condition: the account is no group. Only people count as members, sign-ups or active users. */
 export const isPerson = (account: string): string => `NOT ${isGroup(account)}`
+
+/** Condition: an app owns the group, which therefore needs no person as its owner. */
+export const isOfApp = (group: string): string => hasRow("app_groups", `app_groups.account = ${group}`)
 
 export const isPrivateGroup = (account: string): string =>
   `EXISTS (SELECT FROM groups WHERE groups.account = ${account} AND groups.private)`

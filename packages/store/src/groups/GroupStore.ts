@@ -26,6 +26,7 @@ import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupNames from "./GroupNames.ts"
 import * as GroupReplies from "./GroupReplies.ts"
 import * as GroupReports from "./GroupReports.ts"
+import { isOfApp } from "./GroupSql.ts"
 import * as ImportantPosts from "./ImportantPosts.ts"
 
 export type { GroupJoin } from "./GroupJoins.ts"
@@ -87,7 +88,7 @@ const existing = "groups g JOIN accounts a ON a.id = g.account AND NOT a.gone"
 
 /** With spam protection, a group leaves the directory when all its owners are suspended or deleted. */
 const isInDirectory = `a.discoverable AND a.disabled_at IS NULL AND NOT ${isLimited("a.id")}
-  AND (NOT (SELECT spam_protection()) OR ${
+  AND (NOT (SELECT spam_protection()) OR ${isOfApp("a.id")} OR ${
     hasRow(
       "group_roles r JOIN accounts o ON o.id = r.account",
       "r.group_id = a.id AND r.role = 'owner' AND o.disabled_at IS NULL"
@@ -196,7 +197,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     yield* sql`SELECT 1 FROM groups WHERE account = ${group} FOR UPDATE`
     const [state] = yield* sql<{ canAct: boolean; isLastOwner: boolean | null }>`
       SELECT can_act_in_group(${account}, ${group}) AS "canAct",
-        bool_or(account = ${account}) AND NOT bool_or(account <> ${account} AND can_act_in_group(account, group_id)) AS "isLastOwner"
+        bool_or(account = ${account}) AND NOT bool_or(account <> ${account} AND can_act_in_group(account, group_id))
+          AND NOT EXISTS (SELECT FROM app_groups m WHERE m.account = ${group}) AS "isLastOwner"
       FROM group_roles WHERE group_id = ${group} AND role = 'owner'`
     if (role !== "member" && !state!.canAct) return follow.length === 0 ? "NotMember" : "CannotAct"
     if (role !== "owner" && follow.length > 0 && state!.isLastOwner === true) return "LastOwner"

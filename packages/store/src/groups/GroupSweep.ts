@@ -10,6 +10,7 @@ import { inSlice } from "../db/Slices.ts"
 import type { Sql } from "../db/Statement.ts"
 import { groupOf } from "../posts/AudienceSql.ts"
 import { remove, removeReposts } from "../posts/PostChanges.ts"
+import { isOfApp } from "./GroupSql.ts"
 
 /** Each deletion is a transaction of its own. */
 const postsPerStep = 100
@@ -63,7 +64,7 @@ const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: 
   const ownerless = yield* sql<{ id: AccountId }>`
     SELECT g.account AS id FROM ${slice} g
     WHERE NOT is_remote(g.account) AND (SELECT followers + followers_elsewhere FROM authors WHERE account = g.account) > 0
-    AND NOT EXISTS (
+    AND NOT ${sql.literal(isOfApp("g.account"))} AND NOT EXISTS (
       SELECT FROM group_roles r WHERE r.group_id = g.account AND r.role = 'owner' AND can_act_in_group(r.account, g.account) OFFSET 0)`
   const inherited = yield* Effect.forEach(ownerless, ({ id }) => sql`SELECT WHERE keep_group_owner(${id})`)
   return posts.length + pictures.length + inherited.flat().length

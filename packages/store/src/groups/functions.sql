@@ -12,7 +12,8 @@ DECLARE
   target bigint := NEW.parts ->> 'group';
   task smallint := CASE WHEN TG_OP = 'INSERT' THEN :outbox.Fanout WHEN NEW.deleted_at IS NOT NULL THEN :outbox.Removed ELSE :outbox.Edited END;
 BEGIN
-  IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on'
+    OR current_setting('rookery.importing', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
   IF is_in_private_group(NEW.visibility, NEW.parts) AND task = :outbox.Removed THEN
     UPDATE media SET group_id = target WHERE id IN (SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(NEW.media) m);
   ELSIF is_in_private_group(NEW.visibility, NEW.parts) THEN
@@ -134,13 +135,14 @@ CREATE TRIGGER group_owner_settled AFTER DELETE OR UPDATE OF frozen, suspended_a
   WHEN (old.frozen OR old.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_settled('account');
 
 -- If a group of this datacenter has no owner who can act, appoints its oldest moderator, or else member. Returns whether it did.
--- They are a stand-in while a suspended or frozen owner remains.
+-- They are a stand-in while a suspended or frozen owner remains. The group of an app needs no owner.
 CREATE FUNCTION keep_group_owner(target bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
   heir bigint;
 BEGIN
   PERFORM FROM groups g JOIN accounts a ON a.id = g.account AND NOT a.remote
-  WHERE g.account = target AND NOT EXISTS (SELECT FROM account_removals WHERE account = target) FOR UPDATE OF g;
+  WHERE g.account = target AND NOT EXISTS (SELECT FROM account_removals WHERE account = target)
+    AND NOT EXISTS (SELECT FROM app_groups WHERE account = target) FOR UPDATE OF g;
   IF NOT FOUND THEN RETURN false; END IF;
   PERFORM settle_stand_ins(target);
   IF EXISTS (

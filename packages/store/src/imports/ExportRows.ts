@@ -10,6 +10,8 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"
 import { isFeed } from "../feeds/FeedSql.ts"
+import { isOfApp } from "../groups/GroupSql.ts"
+import type { Group } from "../groups/GroupStore.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { postsOf } from "../posts/PostRows.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
@@ -50,6 +52,8 @@ interface PersonData {
 
 interface PostData extends Pick<Post, "language" | "parts" | "sensitive" | "spoiler" | "text" | "visibility"> {
   readonly replyTo: string | null
+  /** The app's id of its group. Missing unless the export has that group. */
+  readonly group?: string
   readonly isRepost: boolean
   /** Whether the app sent it. Otherwise its external id is that of another program. */
   readonly isOfApp: boolean
@@ -61,8 +65,18 @@ interface PostData extends Pick<Post, "language" | "parts" | "sensitive" | "spoi
   readonly otherAttachments: number
 }
 
+interface GroupData extends Omit<PersonData, "avatar" | "header" | "locked">, Pick<Group, "joining" | "rules"> {
+  readonly isPrivate: boolean
+  readonly posting: Groups.Posting
+  readonly discoverable: boolean
+  readonly pictures: number
+}
+
 export interface Data {
   readonly person: PersonData
+  readonly group: GroupData
+  readonly member: { readonly role: Groups.GroupRole | null }
+  readonly ban: object
   readonly follow: object
   readonly feed_follow: { readonly tag: string }
   readonly post: PostData
@@ -88,7 +102,7 @@ const shownEmoji = `CASE WHEN octet_length(emoji) > length(emoji)
 const pictureIn = (column: "avatar" | "header"): string => `CASE WHEN ${column} IS NOT NULL
   THEN json_build_object('key', ${column}, 'description', ${column}_description) END AS ${column}`
 
-const dataOf = (app: ImportingApp, post: Post): PostData => {
+const dataOf = (app: ImportingApp, post: Post, group: string | undefined): PostData => {
   const { language, parts, sensitive, spoiler, text, visibility } = post
   const pictures = post.media.filter(({ clip, file }) => clip === undefined && file === undefined)
   return {
@@ -99,6 +113,7 @@ const dataOf = (app: ImportingApp, post: Post): PostData => {
     language,
     ...(parts !== undefined && { parts }),
     replyTo: post.replyTo?.toString() ?? null,
+    ...(group !== undefined && { group }),
     isRepost: post.repostOf !== null,
     isOfApp: post.app === app.client,
     isLost: post.absent === true,
@@ -155,12 +170,37 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
       (rows) => rows.map(({ account, ...data }): Row => ({ account, key: "", at: PastIds.millisOf(account), data }))
     )
 
+  const isPresent = sql`NOT EXISTS (SELECT FROM account_removals r WHERE r.account = m.account)`
+
+  const groups = (after: Place | null) =>
+    Effect.map(
+      sql<{ account: AccountId } & GroupData>`
+        SELECT m.account, m.external_id AS "externalId", username, display_name AS "displayName", note, custom,
+          disabled_at IS NOT NULL AS "isSuspended", g.private AS "isPrivate", g.joining, g.posting, g.rules, discoverable,
+          num_nonnulls(avatar, header) AS pictures
+        FROM app_groups m JOIN accounts a ON a.id = m.account JOIN groups g ON g.account = m.account
+        WHERE ${ownAccounts} AND m.account > ${
+          after?.account ?? 0n
+        } AND ${isPresent} ORDER BY m.account LIMIT ${rowsMax}`,
+      (rows) => rows.map(({ account, ...data }): Row => ({ account, key: "", at: PastIds.millisOf(account), data }))
+    )
+
+  /** The app's ids of the groups of these posts, in whichever cell those are. */
+  const groupsOf = (posts: ReadonlyArray<Post>) =>
+    Effect.map(
+      sql<{ account: AccountId | null; id: string }>`
+        SELECT m.account, m.external_id AS id FROM app_groups m JOIN accounts a ON a.id = m.account
+        WHERE m.account = ANY(${int8s(posts.flatMap((post) => Groups.of(post) ?? []))}) AND m.app = ${app.id}
+          AND a.disabled_at IS NULL AND ${isPresent}`,
+      (rows) => new Map(rows.map(({ account, id }) => [account, id]))
+    )
+
   /** `rows` selects `key`, `at` and `data` for `m.account`. It needs an index with `key` after the account. */
-  const owned = (rows: string, after: Place | null): Sql<ReadonlyArray<Row>> => {
+  const owned = (rows: string, after: Place | null, links = "app_accounts"): Sql<ReadonlyArray<Row>> => {
     const [account, key] = [after?.account ?? 0n, BigInt(after?.key ?? 0)]
     return sql<Row>`
       SELECT m.account, r.key::text, r.at::float8, r.data FROM (
-        SELECT account FROM app_accounts m
+        SELECT account FROM ${sql(links)} m
         WHERE ${ownAccounts} AND m.account >= ${account} AND NOT ${sql.literal(isSuspended("m.account"))}
         ORDER BY account OFFSET 0
       ) m CROSS JOIN LATERAL (
@@ -173,11 +213,13 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
     Effect.gen(function*() {
       const places = yield* owned("SELECT id, 0, 0 FROM posts WHERE author = m.account AND deleted_at IS NULL", after)
       const found = yield* postsOf(sql, places.map(({ key }) => BigInt(key) as PostId))
-      const renamed = yield* renamedIn(sql, found)
+      const [renamed, groupIds] = [yield* renamedIn(sql, found), yield* groupsOf(found)]
       const byKey = new Map(found.map((post) => [String(post.id), withCurrentNames(post, renamed)]))
       return places.flatMap((place): ReadonlyArray<Row> => {
         const post = byKey.get(place.key)
-        return post ? [{ ...place, at: Parts.createdAt(post.id, post.parts), data: dataOf(app, post) }] : []
+        if (post === undefined) return []
+        const data = dataOf(app, post, groupIds.get(Groups.of(post)))
+        return [{ ...place, at: Parts.createdAt(post.id, post.parts), data }]
       })
     })
 
@@ -199,9 +241,19 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
     person: people,
     follow: (after) =>
       owned(
-        "SELECT followee, millis_of(created_at), '{}'::json FROM follows WHERE follower = m.account AND active",
+        `SELECT followee, millis_of(created_at), '{}'::json FROM follows
+        WHERE follower = m.account AND active AND NOT ${isOfApp("followee")}`,
         after
       ),
+    group: groups,
+    member: (after) =>
+      owned(
+        `SELECT followee, millis_of(created_at),
+          json_build_object('role', (SELECT role FROM group_roles WHERE group_id = followee AND account = follower))
+        FROM follows WHERE follower = m.account AND active AND ${isOfApp("followee")}`,
+        after
+      ),
+    ban: (after) => owned("SELECT target, id, '{}'::json FROM blocks WHERE account = m.account", after, "app_groups"),
     feed_follow: (after) =>
       owned(
         `SELECT id, id, json_build_object('tag', tag) FROM followed_tags WHERE account = m.account AND ${

@@ -16,7 +16,9 @@ export interface Collected extends Pick<Staged, "at" | "data" | "id"> {
   readonly replyTo: string | null
 }
 
-export interface Exported extends Partial<Pick<Staged, "id" | "other" | "otherPerson" | "person">> {
+export interface Exported
+  extends Partial<Pick<Staged, "group" | "id" | "other" | "otherPerson" | "person" | "visibility">>
+{
   readonly at: number | null
   readonly data: string
   /** It is a reply, but the file does not have the post above it. */
@@ -44,6 +46,13 @@ const queries: Record<Kind, string> = {
   follow: `
     SELECT a.id AS person, b.id AS other, r.at, r.data FROM collected_follow r JOIN collected_person a USING (account)
     JOIN collected_person b ON b.account::text = r.key ORDER BY r.at, a.id, b.id`,
+  group: "SELECT id, at, data FROM collected_group ORDER BY at, id",
+  member: `
+    SELECT a.id AS person, g.id AS "group", r.at, r.data FROM collected_member r JOIN collected_person a USING (account)
+    JOIN collected_group g ON g.account::text = r.key ORDER BY r.at, a.id, g.id`,
+  ban: `
+    SELECT b.id AS person, g.id AS "group", NULL AS at, r.data FROM collected_ban r JOIN collected_group g USING (account)
+    JOIN collected_person b ON b.account::text = r.key ORDER BY g.id, r.at`,
   feed_follow: `
     SELECT a.id AS person, NULL AS at, r.data FROM collected_feed_follow r JOIN collected_person a USING (account)
     ORDER BY a.id, r.at`,

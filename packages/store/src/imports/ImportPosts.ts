@@ -17,7 +17,7 @@ import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
-import { commentOn, isFollowersOnly, isOpen, stored } from "../posts/AudienceSql.ts"
+import { commentOn, groupOf, isFollowersOnly, isOpen, stored } from "../posts/AudienceSql.ts"
 import * as HasReplies from "../posts/HasReplies.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
@@ -51,6 +51,8 @@ interface Parent {
   readonly visibility: number | null
   /** The root of a comment in answer to it. Cells of 0.11 do not tell. */
   readonly root?: PostId | null
+  /** Cells of 0.11 do not tell. */
+  readonly group?: AccountId | null
 }
 
 export interface Found extends Parent {
@@ -104,7 +106,8 @@ export const find = (
 ): Sql<ReadonlyArray<Found>> => sql<Found>`
   SELECT wanted.id AS "externalId", k.author, k.id, (SELECT conversation FROM posts WHERE id = k.id),
     (SELECT visibility FROM posts WHERE id = k.id), (SELECT reply_to_author AS "replyToAuthor" FROM posts WHERE id = k.id),
-    (SELECT ${sql.literal(rootBelow)} AS root FROM posts p WHERE id = k.id)
+    (SELECT ${sql.literal(rootBelow)} AS root FROM posts p WHERE id = k.id),
+    (SELECT ${sql.literal(groupOf("p"))} AS "group" FROM posts p WHERE id = k.id)
   FROM unnest(${texts([...new Set(externalIds)])}) AS wanted (id)
   CROSS JOIN LATERAL (${postsNamed(sql, app, "wanted.id")} OFFSET 0) k`
 
@@ -132,11 +135,20 @@ const withParts = (draft: PostDraft, changes: Parts.Changes): PostDraft =>
     Result.getOrThrow(Result.flatMap(Parts.patchOf(changes), (patch) => PartsBlob.patched(draft.parts, patch)))
   )
 
-/** A reply without a visibility is a comment if it can be. An import writes no messages, so it is at least `private` otherwise. */
+/**
+ * A reply without a visibility stays in its parent's private group, or is a comment if it can be. An import writes no
+ * messages, so it is at least `private` otherwise.
+ */
 const withAudience = (
   { author, draft, inheritsVisibility, isComment }: EarlierPost,
   parent: Parent | undefined
 ): PostDraft => {
+  if (
+    inheritsVisibility === true && parent?.group &&
+    Audience.isPrivateGroup(Audience.fromNumber(parent.visibility!, "group"))
+  ) {
+    return withParts({ ...draft, visibility: Audience.storedWithMark }, { group: parent.group })
+  }
   const root = parent?.root ?? null
   const continuesOwn = parent?.author === author && parent.visibility === stored.followers
   if (root !== null && isComment === true && !(inheritsVisibility === true && continuesOwn)) {
@@ -248,7 +260,8 @@ export interface Written {
 
 /**
  * Writes the posts that the app does not have yet. Call it in a transaction, and `index` after that. A reply must
- * come after its post; if that is gone with its account, it stands alone. Only the app's own people are mentioned:
+ * come after its post; if that is gone with its account, or is outside the reply's group, it stands alone.
+ * Only the app's own people are mentioned:
  * a name in an old text does not mean whoever has it on this server.
  */
 export const write = Effect.fnUntraced(function*(
@@ -275,15 +288,27 @@ export const write = Effect.fnUntraced(function*(
   const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
   const rows = fresh.map((post, i): Row => {
     const [id, { author, externalId }] = [ids[i]!, post]
-    const parent = post.parent && (post.parent.found ?? known.get(post.parent))
+    const wanted = Parts.groupOf(post.draft)
+    const answered = post.parent && (post.parent.found ?? known.get(post.parent))
+    const parent = wanted === null || wanted === answered?.group ? answered : undefined
     const placed = withAudience(post, parent)
+    const group = Parts.groupOf(placed)
     const number = visibilities.indexOf(placed.visibility)
     const own = parent?.author === author ? known.get({ ...post.parent!, author }) : undefined
     const replyToAuthor = continuedAnswer(own, number) ?? parent?.author ?? null
     const root = Parts.read(placed.parts).onlyMe === true
       ? id
       : Comments.rootBelow({ ...placed, author, id, replyToAuthor })
-    known.add({ externalId, author, id, conversation: threadOf(parent), visibility: number, replyToAuthor, root })
+    known.add({
+      externalId,
+      author,
+      id,
+      conversation: threadOf(parent),
+      visibility: number,
+      replyToAuthor,
+      root,
+      group
+    })
     const key = ExternalIds.requestKey(app.client, externalId)
     const draft = { ...placed, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
     return {

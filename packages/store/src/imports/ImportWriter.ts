@@ -12,6 +12,7 @@ import * as BulkImport from "../graph/BulkImport.ts"
 import { type AccountMachines, machineForNewAccount, machineOfAccount } from "../ids/IdSource.ts"
 import type { StoreError } from "../StoreError.ts"
 import { withoutWebhooks } from "../webhooks/Silence.ts"
+import * as ImportGroups from "./ImportGroups.ts"
 import * as ImportHiding from "./ImportHiding.ts"
 import * as ImportLikes from "./ImportLikes.ts"
 import * as ImportPictures from "./ImportPictures.ts"
@@ -33,6 +34,7 @@ export type Write<A, E> = Effect.Effect<A, E | SqlError.SqlError | StoreError, S
 /** The functions return how many rows were new. */
 export interface Writer<E> {
   readonly people: (people: ReadonlyArray<Person>) => Write<number, E>
+  readonly groups: (groups: ReadonlyArray<ImportGroups.EarlierGroup>) => Write<number, E>
   readonly profilePictures: (pictures: ReadonlyArray<ImportPictures.OfProfile>) => Write<number, E>
   readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<ImportWrites.Limited, E>
   readonly feedFollows: (follows: ReadonlyArray<ImportWrites.FeedFollow>) => Write<ImportWrites.Limited, E>
@@ -59,6 +61,8 @@ export interface Site<E> {
   readonly postsElsewhere: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
   /** Waits until every cell knows the app and these people. */
   readonly awaitPeople: (externalIds: ReadonlyArray<string>) => Write<void, E>
+  /** Waits until every cell knows these groups. */
+  readonly awaitGroups: (groups: ReadonlyArray<AccountId>) => Write<void, E>
 }
 
 type Creation<E> = Write<ReadonlyArray<BulkImport.ImportedAccount>, E>
@@ -120,24 +124,38 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
     return withoutWebhooks(sql, Effect.tap(writes, (written) => countOf(written) > 0 ? advance : Effect.void))
   }
 
+  /** Creates the accounts of people or groups. `adopt` runs in the same transaction. */
+  const create = Effect.fnUntraced(function*<A extends Pick<Person, "at" | "username">>(
+    fresh: ReadonlyArray<A>,
+    adopt: (accounts: ReadonlyArray<A & { readonly account: AccountId }>) => Sql<unknown>
+  ) {
+    if (fresh.length === 0) return 0
+    const ids = yield* ImportWrites.freeIds(sql, fresh, ({ at }) => proposeUnordered(at))
+    const accounts = fresh.map((one, i) => {
+      const id = AccountId.make(ids[i]!)
+      return { ...one, id, account: id, shard: shardOf(`${id}`) }
+    })
+    const finish = (made: ReadonlyArray<BulkImport.ImportedAccount>): Write<unknown, E> => {
+      const ours = new Set(made.map(({ id }) => id))
+      const lost = accounts.filter(({ id }) => !ours.has(id)).map(({ username }) => username)
+      if (lost.length > 0) return Effect.fail(namesTaken(lost))
+      return Effect.tap(adopt(accounts), CacheChanges.logUsernames(sql, [...ours]))
+    }
+    yield* createAccounts(accounts, (insert) => withoutWebhooks(sql, Effect.tap(insert, finish)))
+    return accounts.length
+  })
+
   return {
     people: Effect.fnUntraced(function*(people) {
       const known = yield* AppAccounts.make(sql).accountsOf(app.id, people.map(({ externalId }) => externalId))
       const fresh = people.filter(({ externalId }) => !known.has(externalId))
-      if (fresh.length === 0) return 0
-      const ids = yield* ImportWrites.freeIds(sql, fresh, ({ at }) => proposeUnordered(at))
-      const accounts = fresh.map((person, i) => {
-        const id = AccountId.make(ids[i]!)
-        return { ...person, id, account: id, shard: shardOf(`${id}`) }
-      })
-      const adopt = (made: ReadonlyArray<BulkImport.ImportedAccount>): Write<void, E> => {
-        const ours = new Set(made.map(({ id }) => id))
-        const lost = accounts.filter(({ id }) => !ours.has(id)).map(({ username }) => username)
-        if (lost.length > 0) return Effect.fail(namesTaken(lost))
-        return Effect.tap(ImportWrites.adopt(sql, app, accounts), CacheChanges.logUsernames(sql, [...ours]))
-      }
-      yield* createAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
-      return accounts.length
+      return yield* create(fresh, (accounts) => ImportWrites.adopt(sql, app, accounts))
+    }),
+    groups: Effect.fnUntraced(function*(groups) {
+      return yield* create(
+        yield* ImportGroups.fresh(sql, app, groups),
+        Effect.forEach((group) => ImportGroups.adopt(sql, app, group.account, group))
+      )
     }),
     profilePictures: (pictures) =>
       Effect.map(

@@ -19,21 +19,40 @@ import * as Scratch from "./Scratch.ts"
  * In the order in which they are written: each refers only to earlier kinds, and to itself. Blocks follow likes and
  * reposts, because a block refuses new ones, but leaves earlier ones.
  */
-export const kinds = ["person", "follow", "feed_follow", "post", "like", "repost", "block", "mute"] as const
+export const kinds = [
+  "person",
+  "group",
+  "follow",
+  "member",
+  "ban",
+  "feed_follow",
+  "post",
+  "like",
+  "repost",
+  "block",
+  "mute"
+] as const
 export type Kind = (typeof kinds)[number]
+
+/** The kinds that cells of 0.11 do not know. */
+export const groupKinds: ReadonlySet<Kind> = new Set(["group", "member", "ban"])
 
 /** A line of the file. All ids are the app's own. */
 export interface Staged {
   readonly kind: Kind
   readonly line: number
-  /** Of a person or post. */
+  /** Of a person, group or post. */
   readonly id: string | null
-  /** Who follows, has written, likes, reposts, blocks or mutes. */
+  /** Who follows, is a member, is banned, has written, likes, reposts, blocks or mutes. */
   readonly person: string | null
-  /** The key of a person's username, the other person, the tag of a feed, or the post that is replied to, liked or reposted. */
+  /** The key of a username, the other person, the tag of a feed, or the post that is replied to, liked or reposted. */
   readonly other: string | null
   /** The author of that post. Only with it is a post's id sure to be unique. */
   readonly otherPerson?: string | null
+  /** The group of a member, a ban or a post. */
+  readonly group?: string | null
+  /** Of a group or a post, if the line has one. */
+  readonly visibility?: string | null
   /** In milliseconds since 1970. */
   readonly at: number
   /** The rest of the line, which is not looked at here. */
@@ -50,17 +69,22 @@ export interface Resolved extends Staged {
   readonly account: AccountId | null
   /** The other person, or the account of `otherPerson`. That is always set for a post of the file. */
   readonly otherAccount: AccountId | null
+  /** For a line with `group`. */
+  readonly groupAccount?: AccountId | null
+  readonly isInPrivateGroup?: boolean | null
 }
 
 /** Advisory lock that an import holds while it runs. Two of them could give one id to different posts. */
 const importLock = 7_215_030_096n
 
 /** `other_person` is empty if the line names none. */
-const columns = "line integer PRIMARY KEY, id text, person text, other text, other_person text, at float8, data text"
+const columns = `line integer PRIMARY KEY, id text, person text, other text, other_person text, at float8, data text,
+  "group" text, visibility text`
 
 const tables = [
   ...kinds.map((kind) => `CREATE TEMP TABLE staged_${kind} (${columns})`.replaceAll("text", 'text COLLATE "C"')),
   "CREATE INDEX ON staged_person (id)",
+  "CREATE INDEX ON staged_group (id)",
   "CREATE INDEX ON staged_post (id, person)",
   "CREATE INDEX ON staged_post (other, other_person) WHERE other IS NOT NULL",
   `CREATE TEMP TABLE posts_elsewhere (id text COLLATE "C", author bigint)`,
@@ -100,11 +124,39 @@ const accountsOf = (sql: SqlClient.SqlClient, app: ImportingApp) => sql`accounts
   SELECT m.external_id COLLATE "C" AS id, a.id AS account FROM app_accounts m JOIN accounts a ON a.id = m.account
   WHERE m.app = ${app.id} AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id))`
 
+const groupsOf = (sql: SqlClient.SqlClient, app: ImportingApp) => sql`groups_of_app AS MATERIALIZED (
+  SELECT m.external_id COLLATE "C" AS id, g.account, g.private FROM app_groups m JOIN groups g USING (account)
+  WHERE m.app = ${app.id} AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = g.account))`
+
 type Check = readonly [table: string, query: Statement.Fragment]
 
 /** Each query selects `line` and `reason`. A line without a reason is only dropped: another repeats or overrules it. */
 const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Check> => {
   const isKnown = (id: string) => sql`EXISTS (SELECT FROM ${mappingOf(sql, app, id)})`
+  const isKnownGroup = (id: string) => sql`EXISTS (
+    SELECT FROM app_groups m WHERE m.app = ${app.id} AND m.id_hash = external_id_hash(${
+      sql.literal(id)
+    }) COLLATE "default")`
+  const takenNames = (table: string): Check => [
+    table,
+    sql`
+      SELECT line, CASE WHEN line = first THEN 'username: it is taken' ELSE 'username: line ' || first || ' has it too' END AS reason
+      FROM (SELECT line, other COLLATE "default" AS key, min(line) OVER (PARTITION BY other) AS first FROM (
+        SELECT line, other FROM staged_person p WHERE NOT ${isKnown("p.id")}
+        UNION ALL SELECT line, other FROM staged_group g WHERE NOT ${isKnownGroup("g.id")}) named) p
+      WHERE EXISTS (SELECT FROM ${sql(table)} own WHERE own.line = p.line) AND (line <> first
+        OR EXISTS (SELECT FROM accounts a WHERE a.username_key = p.key)
+        OR EXISTS (SELECT FROM retired_usernames r WHERE r.key = p.key) OR ${sql.literal(isFormerName("p.key"))})`
+  ]
+  const unknownGroup = (table: string): Check => [
+    table,
+    sql`
+      SELECT line, 'group: neither the app nor a good line has the group ' || to_json(s."group") AS reason FROM ${
+        sql(table)
+      } s
+      WHERE s."group" IS NOT NULL AND NOT EXISTS (SELECT FROM staged_group g WHERE g.id = s."group")
+        AND NOT ${isKnownGroup(`s."group"`)}`
+  ]
   const repeats = (table: string) =>
     [
       table,
@@ -130,14 +182,30 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Chec
   return [
     repeats("staged_person"),
     repeats("staged_post"),
+    repeats("staged_group"),
+    ...["staged_person", "staged_group"].map(takenNames),
     [
-      "staged_person",
+      "staged_group",
       sql`
-      SELECT line, CASE WHEN line = first THEN 'username: it is taken' ELSE 'username: line ' || first || ' has it too' END AS reason
-      FROM (SELECT line, other COLLATE "default" AS key, min(line) OVER (PARTITION BY other) AS first
-        FROM staged_person p WHERE NOT ${isKnown("p.id")}) p
-      WHERE line <> first OR EXISTS (SELECT FROM accounts a WHERE a.username_key = p.key)
-        OR EXISTS (SELECT FROM retired_usernames r WHERE r.key = p.key) OR ${sql.literal(isFormerName("p.key"))}`
+      WITH ${groupsOf(sql, app)}
+      SELECT line, 'visibility: the group exists with another one' AS reason FROM staged_group s JOIN groups_of_app g USING (id)
+      WHERE g.private <> (s.visibility = 'private')`
+    ],
+    ...["staged_member", "staged_ban", "staged_post"].map(unknownGroup),
+    [
+      "staged_post",
+      sql`
+      WITH ${groupsOf(sql, app)}
+      SELECT line, CASE WHEN g.private THEN 'visibility: a post in a private group is private, and in no feed'
+        ELSE 'visibility: a post in a public group is public or unlisted' END AS reason
+      FROM staged_post p JOIN (SELECT id, private FROM groups_of_app UNION SELECT id, visibility = 'private' FROM staged_group) g
+        ON g.id = p."group" WHERE g.private <> (p.visibility = 'private')`
+    ],
+    unknown("staged_member", "person", "person"),
+    unknown("staged_ban", "person", "banned"),
+    [
+      "staged_member",
+      sql`SELECT m.line, NULL::text AS reason FROM staged_member m JOIN staged_ban USING (person, "group")`
     ],
     unknown("staged_follow", "person", "follower"),
     unknown("staged_follow", "other", "followee"),
@@ -194,6 +262,14 @@ const postChecks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<
     [
       "staged_post",
       sql`
+      SELECT line, 'group: a reply must name the same group as the post that it answers' AS reason FROM staged_post p
+      WHERE p.other IS NOT NULL AND (p.visibility IN ('comment', 'only_me')) IS NOT TRUE AND EXISTS (
+        SELECT FROM staged_post q WHERE q.id = p.other AND p.other_person IN (q.person, '')
+          AND q."group" IS DISTINCT FROM p."group" AND (SELECT count(*) FROM (${sql.literal(meantInFile)}) q) = 1)`
+    ],
+    [
+      "staged_post",
+      sql`
       WITH ${threads(sql, app)}
       SELECT line, 'in_reply_to: ' || CASE WHEN ${meant(sql, app)} = 1
         THEN 'a post above it in its thread is bad, or the replies form a circle'
@@ -218,7 +294,7 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
   if (!lock!.isTaken) return undefined
   for (const statement of tables) yield* run(sql.unsafe(statement))
 
-  const accounts = accountsOf(sql, app)
+  const [accounts, groups] = [accountsOf(sql, app), groupsOf(sql, app)]
 
   // The sort makes the query end before the first write.
   const moveBad = ([table, query]: Check) =>
@@ -237,11 +313,12 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     add: (lines: ReadonlyArray<Staged>, bad: ReadonlyArray<BadLine>) =>
       Effect.gen(function*() {
         for (const [kind, some] of Map.groupBy(lines, (line) => line.kind)) {
-          const text = (key: "id" | "person" | "other" | "data") => texts(some.map((line) => line[key]))
+          const text = (key: "id" | "person" | "other" | "data" | "group" | "visibility") =>
+            texts(some.map((line) => line[key] ?? null))
           yield* run(sql`
             INSERT INTO ${sql.literal(`staged_${kind}`)} SELECT * FROM unnest(${int4s(some.map(({ line }) => line))},
               ${text("id")}, ${text("person")}, ${text("other")}, ${texts(some.map((line) => line.otherPerson ?? ""))},
-              ${float8s(some.map(({ at }) => at))}, ${text("data")})`)
+              ${float8s(some.map(({ at }) => at))}, ${text("data")}, ${text("group")}, ${text("visibility")})`)
         }
         if (bad.length === 0) return
         yield* run(sql`
@@ -258,7 +335,7 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
         INSERT INTO posts_elsewhere SELECT * FROM unnest(${texts(posts.map(({ externalId }) => externalId))},
           ${int8s(posts.map(({ author }) => author))})`),
     /** Call it after people were written. With the old statistics, each line might be compared with each person. */
-    analyzePeople: Effect.asVoid(run(sql`ANALYZE app_accounts`)),
+    analyzePeople: Effect.asVoid(run(sql`ANALYZE app_accounts, app_groups`)),
     /** Moves lines that contradict others or the database to the bad ones. Returns how many there are of each kind. */
     check: Effect.gen(function*() {
       yield* run(sql.unsafe(`ANALYZE app_accounts, ${kinds.map((kind) => `staged_${kind}`).join()}`))
@@ -274,6 +351,15 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     badLines: (limit: number | null) =>
       batchesOf<BadLine>(sql`SELECT * FROM bad_lines ORDER BY line LIMIT ${limit}::int`),
     people: batchesOf<Staged>(sql`SELECT * FROM staged_person ORDER BY at, line`),
+    groups: batchesOf<Staged>(sql`SELECT * FROM staged_group ORDER BY at, line`),
+    /** The accounts of the groups that good lines name. Read it when the groups are written. */
+    namedGroups: batchesOf<{ readonly account: AccountId }>(sql`
+      WITH ${groups} SELECT account FROM groups_of_app
+      WHERE id IN (SELECT "group" FROM staged_member UNION ALL SELECT "group" FROM staged_post)`),
+    /** Oldest first. The `otherAccount` is that of the group. */
+    ofGroups: (kind: "member" | "ban") => batchesOf<Resolved>(sql`
+      WITH ${accounts}, ${groups} SELECT f.*, a.account, g.account AS "otherAccount" FROM ${sql(`staged_${kind}`)} f
+      LEFT JOIN accounts_of_app a ON a.id = f.person LEFT JOIN groups_of_app g ON g.id = f."group" ORDER BY at, line`),
     /** Read it when the people are written. It may also have people without pictures. */
     picturedPeople: batchesOf<Resolved>(sql`
       WITH ${accounts} SELECT p.*, a.account, NULL AS "otherAccount" FROM staged_person p JOIN accounts_of_app a USING (id)
@@ -283,6 +369,7 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
       SELECT id FROM staged_person UNION SELECT person FROM staged_post
       UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow
       UNION SELECT person FROM staged_feed_follow UNION SELECT person FROM staged_like UNION SELECT person FROM staged_repost
+      UNION SELECT person FROM staged_member UNION SELECT person FROM staged_ban
       UNION SELECT person FROM staged_block UNION SELECT other FROM staged_block
       UNION SELECT person FROM staged_mute UNION SELECT other FROM staged_mute`),
     /** Oldest first. Read it when the people are written, as the next ones. */
@@ -295,9 +382,10 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
       LEFT JOIN accounts_of_app a ON a.id = f.person ORDER BY at, line`),
     /** Oldest first, but a reply always comes after its post. */
     posts: batchesOf<Resolved>(sql`
-      WITH ${threads(sql, app)}, ${accounts}
-      SELECT p.*, a.account, t.parent_person AS "otherPerson", b.account AS "otherAccount"
-      FROM threads t JOIN staged_post p USING (line)
+      WITH ${threads(sql, app)}, ${accounts}, ${groups}
+      SELECT p.*, a.account, t.parent_person AS "otherPerson", b.account AS "otherAccount",
+        g.account AS "groupAccount", g.private AS "isInPrivateGroup"
+      FROM threads t JOIN staged_post p USING (line) LEFT JOIN groups_of_app g ON g.id = p."group"
       LEFT JOIN accounts_of_app a ON a.id = p.person LEFT JOIN accounts_of_app b ON b.id = t.parent_person
       ORDER BY t.due, t.depth, line`),
     /** Oldest first. */
@@ -310,9 +398,11 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
       SELECT p.*, a.account, b.account AS "otherAccount" FROM resolved p
       LEFT JOIN accounts_of_app a ON a.id = p.person LEFT JOIN accounts_of_app b ON b.id = p."otherPerson"
       ORDER BY at, line`),
+    /** With the groups that deliver posts. */
     authors: batchesOf<{ readonly account: AccountId }>(
-      sql`WITH ${accounts} SELECT account FROM accounts_of_app 
-      WHERE id IN (SELECT person FROM staged_post UNION ALL SELECT person FROM staged_repost)`
+      sql`WITH ${accounts}, ${groups} SELECT account FROM accounts_of_app
+      WHERE id IN (SELECT person FROM staged_post UNION ALL SELECT person FROM staged_repost)
+      UNION ALL SELECT account FROM groups_of_app WHERE id IN (SELECT "group" FROM staged_post)`
     )
   }
 })

@@ -40,6 +40,9 @@ export const people = batch(
 /** Whether the cell has the app, and the profiles of the people with these ids. */
 export const knows = batch("knows", Schema.String, { yes: Schema.Boolean })
 
+/** Whether the cell has the accounts and settings of these groups. */
+export const knowsGroups = batch("knows-groups", Account, { yes: Schema.Boolean })
+
 const Edge = Schema.Struct({ follower: Account, followee: Account, at: Schema.optionalKey(Schema.Number) })
 
 /** Goes to the followees' cell before `follows` goes to that of the followers. */
@@ -52,7 +55,8 @@ const found = {
   id: Post,
   conversation: Schema.NullOr(Post),
   visibility: Schema.NullOr(Schema.Int),
-  root: Schema.optionalKey(Schema.NullOr(Post))
+  root: Schema.optionalKey(Schema.NullOr(Post)),
+  group: Schema.optionalKey(Schema.NullOr(Account))
 }
 
 export const findPosts = batch("find", Schema.String, {

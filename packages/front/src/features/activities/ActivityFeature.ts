@@ -9,14 +9,16 @@ import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { statusAnswer } from "../RouteSteps.ts"
 import * as CustomInput from "./CustomInput.ts"
+import * as ServerFields from "./ServerFields.ts"
 
-type Needs = Pick<Deps, "calls" | "hydration" | "reader">
+type Needs = Pick<Deps, "accounts" | "calls" | "hydration" | "reader">
 
 const merge = (deps: Needs) =>
   personal("PATCH", "/api/x/statuses/:id/custom", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const id = yield* Input.postId(request.params[0]!)
       const mergeCustom = yield* CustomInput.textOf((yield* CustomInput.decodeMerge(request.fields)).custom)
+      yield* ServerFields.checkProtected(deps, request.identity!, "custom")
       const item = yield* deps.reader.one(me, id)
       if (item.rendered.authorNo !== me.no) return yield* Effect.fail(notFound())
       yield* deps.reader.checkAct(me, item)

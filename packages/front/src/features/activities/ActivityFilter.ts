@@ -6,9 +6,11 @@ import type { TimelineQuery } from "../../read/Reader.ts"
 
 const typesMax = 16
 
+export const Types = Schema.optionalKey(Input.listOf(ActivityType, typesMax))
+
 export const Paging = {
   ...Input.Paging,
-  activity_type: Schema.optionalKey(Input.listOf(ActivityType, typesMax)).annotateKey({
+  activity_type: Types.annotateKey({
     description: "Only posts with one of these types, and their reposts. A page may then be short or empty before " +
       "the end: follow the `Link` header until there is none"
   })

@@ -5,9 +5,10 @@ import type { Answer } from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
 import type { Answering, Handler, Operation, Request, Route } from "../../http/Route.ts"
 
-/** The routes with which an app manages its accounts and posts begin with this. They take only a server key. */
+/** The routes with which an app manages its accounts, groups and posts begin with this. They take only a server key. */
 export const serverPath = "/api/x/app/"
 export const accountsPath = `${serverPath}accounts`
+export const groupsPath = `${serverPath}groups`
 export const statusesPath = `${serverPath}statuses`
 
 const needsServerKey = forbidden("This needs a server key, without the id of an account after it")

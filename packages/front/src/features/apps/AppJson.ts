@@ -1,6 +1,7 @@
 /** Apps and keys as the owner sees them, with their descriptions. */
 import * as Apps from "@rookery/domain/apps/Apps"
 import type { App, AppKey } from "@rookery/store/apps/AppStore"
+import { Record } from "effect"
 import * as Output from "../../http/Output.ts"
 
 export const key = ({ createdAt, expiresAt, id, kind, requestsPerMinute, scopes }: AppKey) => ({
@@ -13,10 +14,11 @@ export const key = ({ createdAt, expiresAt, id, kind, requestsPerMinute, scopes 
 })
 
 /** `keys` may include those of other apps. */
-export const app = ({ createdAt, id, name, spreads }: App, keys: ReadonlyArray<AppKey>) => ({
+export const app = ({ createdAt, id, name, spreads, switches }: App, keys: ReadonlyArray<AppKey>) => ({
   id: String(id),
   name,
   spread_accounts: spreads === true,
+  ...Record.map(Apps.switches, (_, name) => switches.includes(name)),
   created_at: createdAt.toISOString(),
   keys: keys.filter((one) => one.app === id).map(key)
 })
@@ -41,6 +43,7 @@ export const OwnApp = Output.entity("App", "An app that the owner has added, wit
   id: Output.Id,
   name: Output.Text,
   spread_accounts: Output.about(Output.Flag, "Whether its new accounts are spread over the cells of its site"),
+  ...Record.map(Apps.switches, (effect) => Output.about(Output.Flag, `Whether ${effect}`)),
   created_at: Output.Time,
   keys: Output.list(Key)
 }))

@@ -12,7 +12,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Matched, RequestForwarder } from "../../http/RequestForwarder.ts"
 import type { AppCells } from "../auth/Registry.ts"
 import * as Scopes from "../auth/Scopes.ts"
-import { accountsPath } from "./AppAccess.ts"
+import { accountsPath, groupsPath } from "./AppAccess.ts"
 import type { Grant, Grants } from "./Grants.ts"
 import * as KeyFormat from "./KeyFormat.ts"
 
@@ -92,6 +92,13 @@ export const addTo = (
       unread.add(request)
       directing.sendTo(request, cells.own)
       return undefined
+    }
+    if (matched?.route.pattern.startsWith(groupsPath)) {
+      const [name = ""] = matched.params
+      directing.sendTo(request, app.datacenter)
+      return Apps.isExternalId(name)
+        ? Effect.map(cells.ofGroup(app, name), (cell) => directing.sendTo(request, cell ?? app.datacenter))
+        : undefined
     }
     const { chosen, externalId, isNew } = personIn(grant, matched, fields)
     if (app.spreads === null && chosen === undefined) return undefined

@@ -1,5 +1,5 @@
 /**
- * Adds an app's ids to its accounts in a response, if a request with its server key asks for them. This happens after
+ * Adds an app's ids to its accounts and groups in a response, if a request with its server key asks for them. This happens after
  * all caches and on a copy, so no other caller gets the ids.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
@@ -19,7 +19,7 @@ import type { Status } from "../posts/PostSchemas.ts"
 import type { Key } from "./Keys.ts"
 
 export interface Needs {
-  readonly apps: Pick<AppStore["Service"], "externalIdsOf">
+  readonly apps: Pick<AppStore["Service"], "linksOf">
 }
 
 /** Takes and returns JSON. */
@@ -56,7 +56,8 @@ const addIdsOf = ({ apps }: Needs, app: bigint): AddIds =>
     const value: unknown = JSON.parse(json)
     const places = placesIn(value)
     if (places.length === 0) return json
-    const ids = yield* apps.externalIdsOf(app, [...new Set(places.map(({ account }) => account))])
+    const links = yield* apps.linksOf([...new Set(places.map(({ account }) => account))])
+    const ids = new Map(links.filter((link) => link.app === app).map((link) => [link.account, link.externalId]))
     for (const { account, entity, key } of places) if (ids.has(account)) entity[key] = ids.get(account)
     return JSON.stringify(value)
   })

@@ -1,9 +1,11 @@
 /** The owner's routes for apps and their keys. */
 import * as Apps from "@rookery/domain/apps/Apps"
 import type { AppStore } from "@rookery/store/apps/AppStore"
-import { Effect, Schema } from "effect"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import { Effect, Record, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import type { Request, Route } from "../../http/Route.ts"
@@ -16,12 +18,16 @@ import * as Management from "./Management.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "tokens"> {
   readonly apps: AppStore["Service"]
+  readonly featureLevels: FeatureLevelStore["Service"]
 }
 
 const forOwner = forRole("owner")
 
 const decodeApp = Input.decoder(Schema.Struct({ name: Input.Text, spread_accounts: Schema.optionalKey(Input.Flag) }))
-const decodeChange = Input.decoder(Schema.Struct({ spread_accounts: Input.Flag }))
+const decodeChange = Input.decoder(Schema.Struct({
+  spread_accounts: Schema.optionalKey(Input.Flag),
+  ...Record.map(Apps.switches, () => Schema.optionalKey(Input.Flag))
+}))
 
 const spreadField = {
   spread_accounts:
@@ -76,15 +82,18 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
     "apps/:id",
     "admin:write",
     {
-      summary: "Change where an app's new accounts go. Those that exist stay where they are",
+      summary: "Change an app's switches, or where its new accounts go. Those that exist stay where they are",
       input: [decodeChange, decodeReason],
-      fields: spreadField,
+      fields: { ...spreadField, ...Record.map(Apps.switches, (effect) => `Whether ${effect}`) },
       answer: AppJson.OwnApp
     },
     Effect.fnUntraced(function*(request, me) {
       const before = yield* appIn(deps, request)
-      const { spread_accounts: spreads } = yield* decodeChange(request.fields)
-      const app = yield* deps.apps.setSpreads(before, spreads, yield* actOf(request, me))
+      const { spread_accounts: spreads, ...switches } = yield* decodeChange(request.fields)
+      if (spreads === undefined && Object.keys(switches).length === 0) return yield* refuse("Name a field to change")
+      const audit = yield* actOf(request, me)
+      const switched = yield* Management.setSwitches(deps.apps, deps.featureLevels, before, switches, audit)
+      const app = spreads === undefined ? switched : yield* deps.apps.setSpreads(switched, spreads, audit)
       yield* deps.tokens.grants.keys.reload
       return Answer.json(AppJson.app(app, yield* deps.apps.keys))
     })
@@ -94,7 +103,12 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
     "DELETE",
     "apps/:id",
     "admin:write",
-    { summary: "Remove an app", input: decodeReason, answer: Output.empty, errors: { 422: "It has keys or accounts" } },
+    {
+      summary: "Remove an app",
+      input: decodeReason,
+      answer: Output.empty,
+      errors: { 422: "It has keys, accounts or groups" }
+    },
     Effect.fnUntraced(function*(request, me) {
       yield* Management.removeApp(deps.apps, yield* appIn(deps, request), yield* actOf(request, me))
       return Answer.json({})

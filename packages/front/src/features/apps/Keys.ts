@@ -35,9 +35,13 @@ const load = (store: AppStore["Service"]): Effect.Effect<ReadonlyMap<string, Key
 export const make = (store: AppStore["Service"], tables: WatchedTables): Effect.Effect<Keys> =>
   Effect.gen(function*() {
     const dropped = new Set<string>()
-    const keys = yield* tables.watch(["apps", "app_datacenters", "app_keys", "app_placements"], load(store), (now) => {
-      for (const id of dropped) if (!now.has(id)) dropped.delete(id)
-    })
+    const keys = yield* tables.watch(
+      ["apps", "app_datacenters", "app_keys", "app_placements", "app_switches"],
+      load(store),
+      (now) => {
+        for (const id of dropped) if (!now.has(id)) dropped.delete(id)
+      }
+    )
     const peek = (id: string): Key | undefined => dropped.has(id) ? undefined : keys.current().get(id)
     return {
       peek,

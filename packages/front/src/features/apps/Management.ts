@@ -1,11 +1,12 @@
 /** What the owner does with apps and keys, by a route or by a command. Bad input fails with 422. */
 import * as Apps from "@rookery/domain/apps/Apps"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import type { App, AppStore } from "@rookery/store/apps/AppStore"
+import type { App, AppStore, Switches } from "@rookery/store/apps/AppStore"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { generateKeyPairSync } from "node:crypto"
-import { invalid } from "../../http/Errors.ts"
+import { invalid, unavailable, withCode } from "../../http/Errors.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import * as KeyFormat from "./KeyFormat.ts"
@@ -30,10 +31,23 @@ export const addAppWith = Effect.fnUntraced(function*(store: Store, name: string
   return spreads ? yield* store.setSpreads(app, true, audit) : app
 })
 
+const upgrading = withCode(
+  unavailable("Switches can be turned on once the server's upgrade is finished", 60),
+  "upgrading"
+)
+
+export const setSwitches = Effect.fnUntraced(
+  function*(store: Store, levels: FeatureLevelStore["Service"], app: App, wanted: Switches, audit: AuditInfo) {
+    const turnsOn = Object.values(wanted).includes(true)
+    if (turnsOn && !(yield* levels.allEverywhere("appSwitches"))) return yield* Effect.fail(upgrading)
+    return yield* store.setSwitches(app, wanted, audit)
+  }
+)
+
 export const removeApp = (store: Store, app: App, audit: AuditInfo) =>
   Effect.flatMap(
     store.remove(app, audit),
-    (isRemoved) => isRemoved ? Effect.void : refuse("An app that has keys or accounts cannot be removed")
+    (isRemoved) => isRemoved ? Effect.void : refuse("An app that has keys, accounts or groups cannot be removed")
   )
 
 export interface KeyTerms {

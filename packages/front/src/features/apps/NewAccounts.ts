@@ -28,7 +28,7 @@ type Create = (app: App, externalId: string, profile: Profile) => Effect.Effect<
 /** With an underscore and ten random digits, a name stays within the limit of 30 characters. */
 const stemMax = 19
 
-const withRandomEnd = (stem: string): string => `${stem}_${randomBytes(5).toString("hex")}`
+export const withRandomEnd = (stem: string): string => `${stem}_${randomBytes(5).toString("hex")}`
 
 /** A name that is reserved for an account which does not exist yet may be that of a concurrent request for this id. */
 const reservationWait = { millis: 100, times: 10 }

@@ -79,6 +79,8 @@ export interface AppCells {
   readonly ownerOf: (account: AccountId) => number | undefined
   /** Copies the newest links between apps' ids and accounts from a cell. Returns false if it does not answer. */
   readonly copyLinks: (cell: number) => Effect.Effect<boolean, StoreError>
+  /** The cell of an app's group. Undefined if the id has no group. */
+  readonly ofGroup: (app: App, externalId: string) => Effect.Effect<number | undefined, StoreError>
   /** Returns the cell if it was found recently. */
   readonly peek: (app: App, externalId: string) => number | undefined
   /**

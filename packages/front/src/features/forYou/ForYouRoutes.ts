@@ -9,6 +9,7 @@ import * as JsonText from "../../http/json/JsonText.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
+import * as ActivityFilter from "../activities/ActivityFilter.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { Status } from "../posts/PostSchemas.ts"
 import { addressOf } from "../RouteSteps.ts"
@@ -28,7 +29,8 @@ const decodePage = Input.decoder(Schema.Struct({
   limit: Input.Offsets.limit,
   cursor: Schema.optionalKey(Input.shortText(cursorLengthMax)),
   earlier: Schema.optionalKey(Input.Flag),
-  mark_seen: Schema.optionalKey(Input.Flag)
+  mark_seen: Schema.optionalKey(Input.Flag),
+  activity_type: ActivityFilter.Types
 }))
 const decodeSeen = Input.decoder(Schema.Struct({ status_ids: Input.listOf(Input.Id, seenAtOnce) }))
 const decodePost = Input.decoder(Schema.Struct({ status_id: Input.Id }))
@@ -56,11 +58,16 @@ const withReasons = (statuses: ReadonlyArray<Buffer>, reasons: ReadonlyArray<Pag
 const timeline = (deps: Needs) =>
   personal("GET", path, "read:statuses", (request, me) =>
     Effect.gen(function*() {
-      const { cursor, earlier = false, mark_seen = true, ...paging } = yield* decodePage(request.fields)
+      const { activity_type, cursor, earlier = false, mark_seen = true, ...paging } = yield* decodePage(request.fields)
       const { limit } = Input.pageBounds(paging)
       const wanted = { limit, withEarlier: earlier, marksSeen: mark_seen }
-      const kept = `limit=${limit}${earlier ? "&earlier=true" : ""}${mark_seen ? "" : "&mark_seen=false"}`
-      const reader = yield* Reader.load(deps, me, cursor === undefined && !deps.overload.isSaving())
+      const activityTypes = activity_type === undefined ? undefined : Input.asList<string>(activity_type)
+      const kept = `limit=${limit}${earlier ? "&earlier=true" : ""}${mark_seen ? "" : "&mark_seen=false"}` +
+        (activityTypes ?? []).map((type) => `&activity_type%5B%5D=${encodeURIComponent(type)}`).join("")
+      const reader = {
+        ...yield* Reader.load(deps, me, cursor === undefined && !deps.overload.isSaving()),
+        activityTypes
+      }
       const page = yield* cursor === undefined
         ? Pages.first(deps, reader, wanted)
         : Pages.after(deps, reader, cursor, wanted)
@@ -139,6 +146,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       limit: "How many posts to return; the default is 20",
       cursor: "From the `Link` header of the page before",
       earlier: "If true, the best posts that you have seen or missed follow the new ones, with `earlier` in `for_you`",
+      activity_type: "Only posts with one of these types",
       mark_seen: "If false, the page's posts do not count as seen until you report them"
     },
     answer: Output.partial(Output.paged(ForYouSchemas.RankedStatus)),

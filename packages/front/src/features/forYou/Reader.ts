@@ -15,6 +15,7 @@ import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
 import * as ViewerContext from "../../read/ViewerContext.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import * as Activities from "../activities/Activities.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { CommonLists } from "./CommonLists.ts"
 
@@ -36,6 +37,8 @@ export interface Reader extends Choices {
   readonly history: Effect.Effect<Omit<Start, keyof Choices>, StoreError>
   /** The time of new ids, by which posts have their age. */
   readonly now: number
+  /** Set if the request wants only posts of these types. */
+  readonly activityTypes?: ReadonlyArray<string> | undefined
 }
 
 const noChoices: Choices = { controls: Controls.defaults, showLess: [] }
@@ -131,6 +134,7 @@ export const admitted = (
   Effect.gen(function*() {
     const items = (yield* deps.hydration.posts(ids))
       .filter((item): item is Hydrated => item !== undefined && refusalOf(reader, item) === undefined)
+      .filter((item) => reader.activityTypes === undefined || Activities.hasTypeIn(reader.activityTypes, item))
     const isOfOtherGroup = (item: Hydrated): boolean => item.group !== undefined && !followsSource(reader, item)
     const ofOtherGroups = items.filter(isOfOtherGroup)
     const offered = ofOtherGroups.length === 0

@@ -1,16 +1,13 @@
 /** Makes, finds, changes and deletes groups. */
 import * as Roles from "@rookery/domain/accounts/Roles"
-import * as Usernames from "@rookery/domain/accounts/Usernames"
 import type { Change } from "@rookery/domain/groups/Commands"
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
-import type { IdSource } from "@rookery/store/ids/IdSource"
-import { Effect, Schema, Struct } from "effect"
+import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type Detail, forbidden, withCode } from "../../http/Errors.ts"
-import { optionalText, refuse } from "../../http/input/Checks.ts"
+import { forbidden, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import {
@@ -26,22 +23,17 @@ import {
 } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import * as CropInput from "../accounts/CropInput.ts"
-import * as ProfileInput from "../accounts/ProfileInput.ts"
-import type { Account } from "../auth/Identity.ts"
+import type { Account, Identity } from "../auth/Identity.ts"
 import type { MediaUpload } from "../media/MediaUpload.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
 import { anyAccount, viewerOf } from "../RouteSteps.ts"
-import * as Cells from "../signUp/Cells.ts"
-import { makeAccount, usernameMax, usernameProblem } from "../signUp/SignUpRoutes.ts"
 import * as GroupAccess from "./GroupAccess.ts"
 import * as GroupJson from "./GroupJson.ts"
 import * as GroupSchemas from "./GroupSchemas.ts"
+import * as GroupSettings from "./GroupSettings.ts"
 
-interface Needs
-  extends GroupJson.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "directory" | "hydration" | "registry">
-{
-  readonly ids: IdSource["Service"]
+interface Needs extends GroupJson.Needs, GroupSettings.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "hydration"> {
   readonly mediaUpload: MediaUpload
 }
 
@@ -49,14 +41,7 @@ export const path = "/api/x/groups"
 
 const pictures = ["avatar", "header"] as const
 
-const settings = {
-  display_name: Input.maybe(Input.orDigits(Input.Text)),
-  note: Input.maybe(Input.Text),
-  rules: Input.maybe(Input.Text),
-  joining: Input.maybe(Schema.Literals(Groups.joinings)),
-  posting: Input.maybe(Schema.Literals(Groups.postings)),
-  discoverable: Input.maybe(Input.Flag)
-}
+const { fields, parameters: settings } = GroupSettings
 
 const decodeNew = Input.decoder(
   Schema.Struct({ username: Input.orDigits(Input.Text), visibility: Schema.Literals(Groups.visibilities), ...settings })
@@ -66,31 +51,20 @@ const decodeChange = Input.decoder(
 )
 const decodeSearch = Input.decoder(Schema.Struct({ q: Input.maybe(Input.shortText(100)), ...Input.Offsets }))
 
-const fields = {
-  note: "The description",
-  rules: `Plain text, at most ${Groups.rulesMax} characters`,
-  posting: "Who may start threads. All members may reply",
-  discoverable: "Whether the directory lists it"
-}
-
-const changeOf = Effect.fnUntraced(function*(deps: Needs, given: Schema.Struct.Type<typeof settings>) {
-  const { joining, posting, rules, ...profile } = given
-  const change: Change = {
-    ...Struct.pick(yield* ProfileInput.changeOf(profile), ["displayName", "note", "discoverable"]),
-    ...(joining ? { joining } : {}),
-    ...(posting ? { posting } : {}),
-    ...(typeof rules === "string" ? { rules: yield* optionalText("Rules", rules, Groups.rulesMax) } : {})
-  }
-  return change
-})
+/** The app's server acts for the app, and so needs no switch. */
+const isAllowedByApp = ({ key }: Identity): boolean =>
+  key !== undefined && (key.kind === "server" || key.app.switches.includes("user_groups"))
 
 /** Returns why the person cannot make a group; undefined if they can. */
-const refusalFor = Effect.fnUntraced(function*(deps: Needs, me: Account) {
+const refusalFor = Effect.fnUntraced(function*(deps: Needs, { identity }: Request, me: Account) {
   const row = yield* anyAccount(deps, me.id)
   const role = Roles.of(row)
   const lowest = optionsOf(deps.settings).groups_by
   if (!Groups.mayCreate(role, lowest)) {
     return withCode(forbidden(`Creating a group needs at least the role ${lowest}`), "role_required")
+  }
+  if (deps.settings.isBackendOnly === true && role === "none" && !isAllowedByApp(identity!)) {
+    return withCode(forbidden("Users can create groups only if their app has the switch user_groups"), "role_required")
   }
   if (row.following + (row.privateGroups ?? 0) >= Limits.followeesMax) {
     return withCode(
@@ -113,43 +87,18 @@ const announce = (deps: Needs, me: Account, id: AccountId) =>
     Effect.map(() => RelationChanges.between(deps, me, id))
   )
 
-const refuseName = ({ description, error }: Detail) => {
-  const text = `Username ${description}`
-  if (error === "ERR_TOO_LONG") return refuse(text, "too_long", usernameMax)
-  return refuse(text, error === "ERR_RESERVED" ? "username_reserved" : "invalid_name")
-}
-
-const create = (deps: Needs) => {
-  const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
-  return personal("POST", path, "write:accounts", (request, me) =>
+const create = (deps: Needs) =>
+  personal("POST", path, "write:accounts", (request, me) =>
     Effect.gen(function*() {
-      const refusal = yield* refusalFor(deps, me)
+      const refusal = yield* refusalFor(deps, request, me)
       if (refusal !== undefined) return yield* Effect.fail(refusal)
       const { username, visibility, ...input } = yield* decodeNew(request.fields)
-      const problem = usernameProblem(username, isReserved)
-      if (problem !== undefined) return yield* refuseName(problem)
-      const isPrivate = visibility === "private"
-      const change = yield* changeOf(deps, input)
-      const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change
-      const { discoverable = joining !== "invitation", posting = "members" } = change
-      const id = yield* Cells.ownAccountId(deps)
-      const made = yield* makeAccount(deps, {
-        id,
-        shard: deps.directory.shardOf(String(id)),
-        username,
-        displayName,
-        locked: joining !== "open",
-        email: null,
-        passwordHash: null,
-        admin: false,
-        group: { owner: me.id, visibility, joining, posting, rules, note, discoverable }
-      })
-      if (typeof made === "string") return yield* refuse("Username has already been taken", "username_taken")
-      yield* announce(deps, me, id)
-      const group = { id, visibility, joining, posting, rules, pins: [] }
+      const change = yield* GroupSettings.changeOf(input)
+      const group = yield* GroupSettings.create(deps, { username, visibility, change, owner: me.id })
+      if (group === undefined) return yield* GroupSettings.nameTaken
+      yield* announce(deps, me, group.id)
       return yield* GroupJson.answer(deps, me, group)
     }))
-}
 
 /** Another datacenter's copy of the group is a moment behind, so the answer gets the change from here. */
 const apply = Effect.fnUntraced(function*(deps: Needs, me: Account, group: GroupAccess.Found, change: Change) {
@@ -165,11 +114,9 @@ const update = (deps: Needs) =>
     Effect.gen(function*() {
       const { avatar_crop, header_crop, visibility, ...input } = yield* decodeChange(request.fields)
       const parts = yield* CropInput.partsOf(request, { avatar_crop, header_crop })
-      const change = { ...yield* changeOf(deps, input) }
+      const change = { ...yield* GroupSettings.changeOf(input) }
       const { group } = yield* GroupAccess.actorIn(deps, request, "moderator", "settings")
-      if (visibility && visibility !== group.visibility) {
-        return yield* refuse("Visibility cannot change, since members wrote their posts for these readers")
-      }
+      if (visibility && visibility !== group.visibility) return yield* GroupSettings.visibilityIsFixed
       for (const which of pictures) {
         const file = request.files.get(which)
         if (file === undefined || file.length === 0) continue
@@ -262,7 +209,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       "GET",
       `${path}/permission`,
       "read:accounts",
-      (_, me) => Effect.map(refusalFor(deps, me), (refusal) => Answer.json({ allowed: refusal === undefined }))
+      (request, me) =>
+        Effect.map(refusalFor(deps, request, me), (refusal) => Answer.json({ allowed: refusal === undefined }))
     ),
     { summary: "Whether I may create a group", answer: Output.object({ allowed: Output.Flag }) }
   ),

@@ -24,7 +24,7 @@ const kept = ({ options }: Poll): Sent => ({ options })
 
 /** Seconds that the editor sends if the author leaves the duration alone. */
 const presetDuration = (quirks: Quirks, post: Post, { expiresAt }: Poll, now: number): number | undefined => {
-  const sincePost = Math.floor((expiresAt - Parts.createdAt(post.id, post.parts)) / 1_000)
+  const sincePost = Math.floor((expiresAt - Parts.shownAt(post.id, post.parts)) / 1_000)
   if (quirks.has("resendsPollDuration")) return sincePost
   if (quirks.has("resendsLongerPollDuration")) return sincePost + 1
   if (!quirks.has("roundsPollDuration")) return undefined

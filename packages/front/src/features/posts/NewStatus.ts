@@ -7,6 +7,7 @@ import type { PostDraft } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
@@ -38,17 +39,20 @@ export interface Needs
     QuoteInput.Needs
 {}
 
+export const noShownTime = refuse("A scheduled post cannot have shown_at")
+
 /** Decodes the fields, and fills in the author's preferences. */
 export const readRequest = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
   const preferences = (yield* deps.hydration.accounts([me.no]))[0]?.row
   const sent = QuirkEdits.translateNew(request.identity?.quirks, yield* StatusInput.decodeStatus(request.fields))
   const given = StatusInput.withDefaults(sent, preferences)
   const input = yield* GroupInput.withRoomForName(deps, me, given)
+  if (input.shown_at && input.scheduled_at) return yield* noShownTime
   const app = AppId.make(request.identity!.appId)
   const externalId = input.external_id || undefined
   const requestKey = externalId === undefined ? RequestKeys.of(request) : ExternalIds.requestKey(app, externalId)
   const namesVisibility = Boolean(sent.visibility)
-  return { me, identity: request.identity, preferences, input, namesVisibility, app, externalId, requestKey }
+  return { me, identity: request.identity!, preferences, input, namesVisibility, app, externalId, requestKey }
 })
 
 type Asked = Effect.Success<ReturnType<typeof readRequest>>
@@ -117,12 +121,13 @@ export const decideAudience = Effect.fnUntraced(function*(
 })
 
 export const buildDraft = Effect.fnUntraced(function*(
-  { app, externalId, input }: Asked,
+  deps: Needs,
+  { app, before, externalId, identity, input }: Asked & { readonly before?: PostDraft["parts"] },
   { media, parent, parts: formatParts, poll, text }: Content,
   { feeds, placed, quoting, replying }: Effect.Success<ReturnType<typeof decideAudience>>
 ) {
   const decided = { ...feeds, ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
-  const parts = yield* PartsInput.blobOf(input, decided)
+  const parts = yield* PartsInput.blobOf(deps, { identity, before }, input, decided)
   yield* QuoteInput.checkMentions(quoting, placed.mentions)
   const draft: PostDraft = {
     ...text,

@@ -48,6 +48,12 @@ export const ofStatus = (
   return fields.feeds === undefined || post.visibility === "public" ? fields : Struct.omit(fields, ["feeds"])
 }
 
+/** A post whose `created_at` is a shown time also has the real one. */
+export const ofTime = ({ id, parts }: Pick<Post, "id" | "parts">): { readonly published_at?: string } => {
+  const published = Parts.createdAt(id, parts)
+  return Parts.shownAt(id, parts) === published ? {} : { published_at: new Date(published).toISOString() }
+}
+
 export const ofVersion = over({})
 export const ofScheduled = over({})
 

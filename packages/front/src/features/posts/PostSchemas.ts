@@ -94,10 +94,14 @@ export const Status = entity("Status", "A post or a repost, as the caller sees i
   ...content(),
   visibility: about(oneOf(visibilities), "In a private group it is `private`: for the group's followers"),
   ...audience(),
-  group: about(optional(object({ id: Id, username: Text, acct: Text, url: Url })), "The group that the post is in"),
+  group: about(
+    optional(object({ id: Id, username: Text, acct: Text, url: Url, ...AccountSchemas.appIds() })),
+    "The group that the post is in"
+  ),
   language: orNull(Text),
   url: about(Url, "Its page"),
   uri: Url,
+  published_at: about(optional(Time), "When it was published, if its app has set `created_at` with `shown_at`"),
   edited_at: orNull(Time),
   in_reply_to_id: orNull(Id),
   in_reply_to_account_id: orNull(Id),

@@ -65,7 +65,7 @@ const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: b
 
 type Given = StatusInput.StatusInput
 
-const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, sent: Given, identity?: Identity) {
+const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, sent: Given, identity: Identity) {
   const { postCharactersMax, publicUrl } = deps.settings
   const item = yield* deps.reader.one(me, id)
   const current = item.rendered.post
@@ -77,11 +77,11 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
     return yield* refuse("An edit cannot move a post into a group. Write a new post there instead", "other_group")
   }
   // The phone apps offer no such choice in an edit, so a visibility from them is not their user's wish.
-  if (sent.visibility && identity?.quirks === undefined && Narrowing.isAskedBy(sent.visibility, current)) {
+  if (sent.visibility && identity.quirks === undefined && Narrowing.isAskedBy(sent.visibility, current)) {
     return yield* refuse("An edit cannot change who reads a post. Change its audience instead", "cannot_narrow")
   }
   const now = yield* Clock.currentTimeMillis
-  const given = QuirkEdits.translate(identity?.quirks, sent, current, now)
+  const given = QuirkEdits.translate(identity.quirks, sent, current, now)
   const input = typeof given.status === "string"
     ? { ...given, status: HandedBack.restoredIn(given.status, current, item.group?.row.username, publicUrl) }
     : given
@@ -110,7 +110,8 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })
   const feeds = yield* FeedInput.partsOf(identity, input, current.visibility)
-  const parts = yield* PartsInput.patchOf(input, { ...feeds, ...formatParts, ...quoting, ...replying, ...placed.parts })
+  const decided = { ...feeds, ...formatParts, ...quoting, ...replying, ...placed.parts }
+  const parts = yield* PartsInput.patchOf(deps, { identity, before: current.parts }, input, decided)
   return yield* deps.calls.edit(id, {
     by: me.id,
     basedOn: current.version,
@@ -140,7 +141,7 @@ export const editPost = (
   me: Account,
   id: PostId,
   input: StatusInput.StatusInput,
-  identity?: Identity
+  identity: Identity
 ) =>
   editOnce(deps, me, id, input, identity).pipe(
     Effect.tapError((error) => isStale(error) ? Effect.sync(() => PostChanges.edited(deps, id)) : Effect.void),

@@ -170,7 +170,7 @@ const writeFacts = (id: string, post: Post): void => {
   JsonBytes.ascii(id)
   JsonBytes.bytes(pieces.createdAt)
   // A repost has no parts, so an imported one has its time only in its id.
-  JsonBytes.instant(post.repostOf === null ? Parts.createdAt(post.id, post.parts) : PastIds.millisOf(post.id))
+  JsonBytes.instant(post.repostOf === null ? Parts.shownAt(post.id, post.parts) : PastIds.millisOf(post.id))
   JsonBytes.bytes(pieces.replyTo)
   writeId(post.replyTo)
   JsonBytes.bytes(pieces.replyToAuthor)
@@ -344,6 +344,7 @@ export const render = (
     ? {
       ...PartsJson.ofStatus(post, addresses),
       ...PartsJson.ofAudience(post),
+      ...PartsJson.ofTime(post),
       ...group && { group: mentionEntity(addresses.publicUrl)(group) },
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }
     }

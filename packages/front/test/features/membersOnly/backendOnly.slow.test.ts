@@ -122,6 +122,32 @@ it.live("no route or stream shows anything without a token, while apps, media an
     { settings: Receivers.settings, web: noPages }
   ))
 
+it.live("users create groups only if their app allows it", () =>
+  withFront(
+    Effect.fnUntraced(function*(open) {
+      const owner = yield* Staff.member(open, yield* SqlClient.SqlClient, "olga", "owner")
+      const earlier = yield* open.signUp("ben")
+      const client = yield* startBackend(settings)
+      const app = yield* Apps.add(client, owner, "Runs")
+      const [ann, signed] = [yield* app.person("1"), { token: yield* Apps.sign(app.signing, "1", { aud: publicUrl }) }]
+      const create = ({ token }, username: string) =>
+        Effect.map(
+          client.call("POST", Groups.path, { token, json: { username, visibility: "public" } }),
+          (a) => a.status
+        )
+      const mayCreate = client.ok("GET", `${Groups.path}/permission`, signed)
+      assert.deepStrictEqual(
+        [yield* create(signed, "a"), yield* create(earlier, "b"), yield* create(ann, "c"), yield* create(owner, "d")],
+        [403, 403, 200, 200]
+      )
+      assert.isFalse((yield* mayCreate).allowed)
+      yield* client.ok("PATCH", app.path, { ...owner, json: { user_groups: true } })
+      assert.isTrue((yield* mayCreate).allowed)
+      assert.deepStrictEqual([yield* create(signed, "a"), yield* create(earlier, "b")], [200, 403])
+    }, Effect.scoped),
+    options
+  ))
+
 it.live("a server key keeps the routes of its app if the owner has chosen members only", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")

@@ -142,7 +142,8 @@ const batches: ReadonlyArray<Batch & { readonly action: Action }> = [{
     ...FormatInput.parameters,
     ...ReplyInput.parameters,
     custom: PartsInput.parameters.custom,
-    activity_type: PartsInput.parameters.activity_type
+    activity_type: PartsInput.parameters.activity_type,
+    shown_at: PartsInput.parameters.shown_at
   })
 }, {
   action: "merge",

@@ -6,16 +6,17 @@ import * as Apps from "@rookery/domain/apps/Apps"
 import * as References from "@rookery/domain/apps/References"
 import { AppId } from "@rookery/domain/ids/Ids"
 import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
-import type { AppStore } from "@rookery/store/apps/AppStore"
+import type { App, AppStore } from "@rookery/store/apps/AppStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { orUnavailable } from "../../../datacenters/Unreachable.ts"
 import type { Deps } from "../../../Deps.ts"
-import { type ApiError, forbidden, invalid, notFound, unavailable } from "../../../http/Errors.ts"
+import { type ApiError, forbidden, invalid } from "../../../http/Errors.ts"
 import * as Fields from "../../../http/input/Fields.ts"
 import type { Handler, Request, Route } from "../../../http/Route.ts"
 import { found } from "../../RouteSteps.ts"
+import * as AccountLinks from "../AccountLinks.ts"
+import type { Key } from "../Keys.ts"
 import type { AppPosts } from "./AppPosts.ts"
 
 interface Needs extends Pick<Deps, "registry"> {
@@ -26,8 +27,15 @@ interface Needs extends Pick<Deps, "registry"> {
 
 type Resolve = (deps: Needs, request: Request, reference: string) => Effect.Effect<bigint, ApiError | StoreError>
 
-/** People hold signed tokens, and must not learn which account has which of the app's ids. */
-const needsServerKey = forbidden("Only a server key can name other accounts by the app's ids")
+const needsServerKey = forbidden(
+  "Naming others by the app's ids needs a server key, or a signed token of an app with the switch public_ids"
+)
+
+/** People hold signed tokens, and by default must not learn which account has which of the app's ids. */
+const appOf = (key: Key | undefined): Effect.Effect<App, ApiError> =>
+  key !== undefined && (key.kind === "server" || key.app.switches.includes("public_ids"))
+    ? Effect.succeed(key.app)
+    : Effect.fail(needsServerKey)
 
 const malformed = invalid("Validation failed: A post's reference is ext:AUTHOR:POST, with the app's ids of both")
 
@@ -40,26 +48,22 @@ const ofPost: Resolve = Effect.fnUntraced(function*({ appPosts, posts }, { ident
     const requestKey = ExternalIds.requestKey(AppId.make(identity.appId), externalId)
     return yield* found(yield* posts.byRequestKey(identity.account.id, requestKey))
   }
-  if (key?.kind !== "server") return yield* Effect.fail(needsServerKey)
-  const { failureOf, found: [post] } = yield* appPosts.find(key.app, [reference])
+  const { failureOf, found: [post] } = yield* appPosts.find(yield* appOf(key), [reference])
   return post?.id ?? (yield* Effect.fail(failureOf(reference)))
 })
 
-const cellAway = unavailable("The cell of this account cannot be reached at the moment, try again shortly", 1)
+/** Resolves `ext:` and an id of an account or a group. */
+const byId = (
+  find: (deps: Needs, app: App, externalId: string) => Effect.Effect<bigint | null | undefined, ApiError | StoreError>
+): Resolve =>
+  Effect.fnUntraced(function*(deps, { identity }, text) {
+    const app = yield* appOf(identity?.key)
+    const externalId = text.slice(References.prefix.length)
+    return yield* found(Apps.isExternalId(externalId) ? (yield* find(deps, app, externalId)) ?? undefined : undefined)
+  })
 
-const ofAccount: Resolve = Effect.fnUntraced(function*({ apps, registry: { appCells } }, { identity }, text) {
-  if (identity?.key?.kind !== "server") return yield* Effect.fail(needsServerKey)
-  const externalId = text.slice(References.prefix.length)
-  if (!Apps.isExternalId(externalId)) return yield* Effect.fail(notFound())
-  const { app } = identity.key
-  const read = Effect.map(apps.accountsOf(app.id, [externalId]), (accounts) => accounts.get(externalId) ?? undefined)
-  const known = yield* read
-  if (known !== undefined || appCells === undefined) return yield* found(known)
-  // The account may be so new that only its own cell has the link.
-  const cell = yield* orUnavailable(appCells.find(app, externalId, false))
-  if (cell !== undefined && !(yield* appCells.copyLinks(cell))) return yield* Effect.fail(cellAway)
-  return yield* found(yield* read)
-})
+const ofAccount = byId((deps, app, id) => Effect.map(AccountLinks.find(deps, app, [id]), (links) => links.get(id)))
+const ofGroup = byId(({ apps }, app, id) => apps.groupOf(app.id, id))
 
 type Kind = readonly [Resolve, description: string]
 
@@ -67,18 +71,23 @@ const postKind: Kind = [
   ofPost,
   "A post's id, or `ext:AUTHOR:POST` with the app's own ids. `ext::POST` is the caller's post"
 ]
-const accountKind: Kind = [ofAccount, "An account's id, or with a server key `ext:` and the app's own id"]
+const accountKind: Kind = [ofAccount, "An account's id, or `ext:` and the app's own id"]
+const groupKind: Kind = [ofGroup, "A group's id, or `ext:` and the app's own id"]
 
 /** By the segment of the path before `:id`. */
 const kinds: ReadonlyMap<string, Kind> = new Map([
   ["statuses", postKind],
   ["posts", postKind],
   ["polls", postKind],
-  ["accounts", accountKind]
+  ["accounts", accountKind],
+  ["groups", groupKind]
 ])
 
-/** The fields that name posts or accounts, by route. */
-const fieldsByRoute: ReadonlyMap<string, readonly [Kind, ...names: Array<string>]> = new Map([
+/** The fields that name posts, accounts or groups, by route. */
+const fieldsByRoute: ReadonlyArray<readonly [route: string, readonly [Kind, ...names: Array<string>]]> = [
+  ["POST /api/v1/statuses", [groupKind, "group_id"]],
+  ["PUT /api/v1/statuses/:id", [groupKind, "group_id"]],
+  ["GET /api/v2/search", [groupKind, "group_id"]],
   ["POST /api/v1/statuses", [postKind, "in_reply_to_id", "quoted_status_id"]],
   ["GET /api/x/timelines/home/explain", [postKind, "status_id"]],
   ["GET /api/v1/accounts", [accountKind, "id"]],
@@ -87,7 +96,7 @@ const fieldsByRoute: ReadonlyMap<string, readonly [Kind, ...names: Array<string>
   ["POST /api/v1/lists/:id/accounts", [accountKind, "account_ids"]],
   ["DELETE /api/v1/lists/:id/accounts", [accountKind, "account_ids"]],
   ["POST /api/v1/reports", [accountKind, "account_id"]]
-])
+]
 
 /** For each request. Each reference costs a query. */
 const referencesMax = 100
@@ -128,11 +137,11 @@ const described = (route: Route, handle: Handler, names: ReadonlyArray<string>, 
 })
 
 /** Returns other routes unchanged. */
-export const addTo = (deps: Needs, route: Route): Route => {
-  const named = fieldsByRoute.get(`${route.method} ${route.pattern}`)
-  if (named !== undefined) {
-    const [[resolve, description], ...names] = named
-    return described(route, inFields(deps, resolve, names, route.handle), names, description)
+export const addTo = (deps: Needs, plain: Route): Route => {
+  let route = plain
+  for (const [name, [[resolve, description], ...names]] of fieldsByRoute) {
+    if (name !== `${route.method} ${route.pattern}`) continue
+    route = described(route, inFields(deps, resolve, names, route.handle), names, description)
   }
   const [, root, , segment = "", parameter] = route.pattern.split("/")
   const kind = root === "api" && parameter === ":id" && route.access.kind !== "open" ? kinds.get(segment) : undefined

@@ -41,6 +41,7 @@ export const draftOf = Effect.fnUntraced(function*(
   post: ScheduledPost,
   sent: StatusInput
 ) {
+  if (sent.shown_at) return yield* NewStatus.noShownTime
   const { draft: before, group } = post
   const kept = ScheduledStatusJson.allParamsOf(post, deps.settings)
   const { externalId, feeds } = before.parts === undefined ? {} as Parts.Parts : Parts.read(before.parts)
@@ -57,12 +58,17 @@ export const draftOf = Effect.fnUntraced(function*(
   }
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
   // An external id and feeds belong to the app that scheduled the post, whichever app edits it.
-  const asked = { ...read, app: before.app ?? read.app, externalId }
+  const asked = { ...read, app: before.app ?? read.app, before: before.parts, externalId }
   const content = yield* NewStatus.checkContent(deps, asked)
   const audience = yield* NewStatus.decideAudience(deps, asked, content)
   const isMessage = typeof fields.visibility === "string" && Audience.meansMessage(fields.visibility)
   if (isMessage && audience.placed.group !== undefined) return yield* Effect.fail(directInGroup)
   const keepsFeeds = !namesFeeds(request.fields) && audience.quoting.visibility === "public"
-  const draft = yield* NewStatus.buildDraft(asked, content, keepsFeeds ? { ...audience, feeds: { feeds } } : audience)
+  const draft = yield* NewStatus.buildDraft(
+    deps,
+    asked,
+    content,
+    keepsFeeds ? { ...audience, feeds: { feeds } } : audience
+  )
   return (yield* AllowedMentions.refusalOf(deps, me.id, asked.input.allowed_mentions, content.mentions)) ?? draft
 })
