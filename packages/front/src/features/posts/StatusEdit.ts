@@ -76,8 +76,8 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   if (group !== undefined && group !== Groups.of(current)) {
     return yield* refuse("An edit cannot move a post into a group. Write a new post there instead", "other_group")
   }
-  // The phone apps offer no such choice in an edit, so a visibility from them is not their user's wish.
-  if (sent.visibility && identity.quirks === undefined && Narrowing.isAskedBy(sent.visibility, current)) {
+  // The phone apps send the visibility that they last saw, which is never narrower, unless their user has chosen another.
+  if (sent.visibility && Narrowing.isAskedBy(sent.visibility, current)) {
     return yield* refuse("An edit cannot change who reads a post. Change its audience instead", "cannot_narrow")
   }
   const now = yield* Clock.currentTimeMillis

@@ -42,6 +42,20 @@ const getsSingleReplies = Effect.fnUntraced(function*(client, ann, replier, app)
   )
 })
 
+/** Each app sends the visibility that it last saw with an edit. Only Ice Cubes lets its user choose another one. */
+const editsEveryAudience = Effect.fnUntraced(function*(client, ann, app, script) {
+  const edit = ({ id }, visibility) => app(`PUT v1/statuses/${id}`, { json: { status: "Edited", visibility } })
+  const post = yield* client.post(ann, "Hasty")
+  const root = yield* script(`PUT x/statuses/${post.id}/audience?visibility=private`)
+  assert.include(yield* edit(post, post.visibility), { visibility: "private" })
+  for (const [audience, visibility] of [["comment", "private"], ["only_me", "direct"]]) {
+    const { id } = yield* client.post(ann, "More", { in_reply_to_id: root.id, visibility: audience })
+    assert.include(yield* app(`GET v1/statuses/${id}`), { visibility })
+    assert.include(yield* edit({ id }, visibility), { audience, visibility })
+  }
+  return root
+})
+
 /** `app` calls as ann in the phone app, and `script` as ann in another program. `encoding` is that of the login. */
 const session = (redirect_uri, encoding, story) => () =>
   withFront(
@@ -76,6 +90,10 @@ const session = (redirect_uri, encoding, story) => () =>
       }
       yield* Effect.scoped(Effect.gen(() => story({ ann, app, bob, client, script, token })))
       yield* getsSingleReplies(client, ann, replier, app)
+      const { id } = yield* editsEveryAudience(client, ann, app, script)
+      const json = { status: "Secret", visibility: "direct" }
+      const { headers } = yield* client.call("PUT", `/api/v1/statuses/${id}`, { token, json })
+      assert.strictEqual(headers.get("x-rookery-error"), "cannot_narrow")
       yield* send("/oauth/revoke", { client_id, client_secret, token })
       assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
     }),
