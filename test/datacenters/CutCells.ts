@@ -30,6 +30,7 @@ export const start = Effect.fnUntraced(function*(web?) {
   yield* everywhere("(SELECT count(*) FROM accounts WHERE username <> '') = 3")
   return {
     ...people,
+    cells: all,
     everywhere,
     /** Waits until both cells have the post, and have delivered all that they have. */
     delivered: ({ id }) =>

@@ -1,6 +1,6 @@
 /**
  * Applies what other people have set for the former account to its successor. Nobody escapes a block, a mute or a
- * removal from a group by moving.
+ * removal from a group by moving, and no chat that somebody has left comes back.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type * as Catalog from "@rookery/store/catalog/Catalog"
@@ -76,6 +76,12 @@ export const copyGroupRemovals = (sql: Step.StepContext["sql"], { former, succes
   SELECT group_id, ${successor}, removed_at FROM group_removals WHERE account = ${former}
   ON CONFLICT (account, group_id) DO UPDATE SET removed_at = excluded.removed_at WHERE r.removed_at < excluded.removed_at`
 
+/** The old row stays, since replies still name the former account. The same `created_at` lets one message rejoin both. */
+const copyLeftChats = (sql: Step.StepContext["sql"], { former, successor }: Step.Move) => sql`
+  INSERT INTO left_chats (account, people, created_at)
+  SELECT account, ARRAY(SELECT DISTINCT unnest(array_replace(people, ${former}, ${successor})) ORDER BY 1), created_at
+  FROM left_chats WHERE ${former} = ANY(people) ON CONFLICT DO NOTHING`
+
 /** Handles the rows of the next people of this datacenter. */
 export const step = Step.make(
   MoveRequests.references,
@@ -83,8 +89,11 @@ export const step = Step.make(
     const { invalidations, sql } = context
     const table = tables.get(request.table)
     if (table === undefined) return yield* Effect.fail(`its version cannot move ${request.table}`)
-    // Bans are blocks, and removals go with them. Release 0.11 would refuse a request that names their table.
-    if (request.table === "blocks" && request.after === null) yield* copyGroupRemovals(sql, request)
+    // Removals and left chats go with the blocks. Release 0.11 would refuse a request that names their tables.
+    if (request.table === "blocks" && request.after === null) {
+      yield* copyGroupRemovals(sql, request)
+      yield* copyLeftChats(sql, request)
+    }
     const [owner, target] = table.columns
     const rows = yield* sql<{ account: AccountId }>`
     SELECT account FROM readers WHERE account > ${request.after ?? 0n}

@@ -103,7 +103,10 @@ export const insertConversations = (
           SELECT FROM conversation_posts c
           WHERE c.post_id = t.post_id AND (SELECT account FROM conversations WHERE id = c.conversation) = who.account OFFSET 0)
     ), rejoined AS (
-      DELETE FROM left_chats l USING recipients r WHERE r.account = r.author AND l.account = r.account AND l.people = r.people
+      -- Rows with the same time are one chat, before and after a member's move to another datacenter.
+      DELETE FROM left_chats l USING recipients r, left_chats joined
+      WHERE r.account = r.author AND joined.account = r.account AND joined.people = r.people
+        AND l.account = joined.account AND l.created_at = joined.created_at
     ), missed AS (
       INSERT INTO notifications (account, kind, object, from_account, dismissed, discarded)
       SELECT who.account, ${inline(numberOf("mention"))}, t.post_id, t.author, true, true
