@@ -17,7 +17,7 @@ import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { query } from "../datacenters/inProcess/People.ts"
 import { until } from "../datacenters/People.ts"
 import * as Apps from "./AppClient.ts"
-import { exportFrom, follow, importInto, like, linesOf, person, post } from "./Data.ts"
+import { exportFrom, follow, importInto, like, linesOf, person, post, repost } from "./Data.ts"
 
 const longId = "12345678901234567891"
 const awkward = '=1+1; "a",\r\n```\n# b\n```\n\t@ann 鸦 '
@@ -221,13 +221,18 @@ const thread = [
     post(`${root}/kim`, "kim", "2020-01-03", { in_reply_to: `${root}/jo`, visibility: "comment" })
   ]),
   post("soup", "eva", "2020-01-04", { feeds: ["news"] }),
+  post("stew", "eva", "2020-01-04"),
+  ...["soup", "stew"].map((id) => repost("jo", id, "2020-01-05")),
   like("jo", "soup"),
   like("jo", "deleted/kim")
 ]
 
 const idsIn = (east: Deployment.Datacenter) =>
   Effect.map(
-    query(east, "SELECT parts ->> 'externalId' AS name, id::text FROM posts WHERE deleted_at IS NULL"),
+    query(
+      east,
+      "SELECT parts ->> 'externalId' AS name, id::text FROM posts WHERE deleted_at IS NULL AND repost_of IS NULL"
+    ),
     (rows) => Object.fromEntries(rows.map(({ id, name }) => [name, id]))
   )
 
@@ -244,7 +249,7 @@ const readersIn = Effect.fnUntraced(function*({ by, east }: Effect.Success<typeo
 })
 
 it.live(
-  "comments and narrowed posts, also archived ones, keep their readers and likes in an export",
+  "comments and narrowed posts, also archived ones, keep their readers, likes and reposts in an export",
   () =>
     Effect.gen(function*() {
       const [first, second] = [yield* setUp, yield* setUp]
@@ -253,11 +258,13 @@ it.live(
       const ids = yield* idsIn(first.east)
       assert.isNotEmpty(yield* query(first.east, `SELECT FROM posts WHERE content = 2 AND id = ${ids.soup}`))
       assert.deepStrictEqual((yield* readersIn(first))["deleted/kim"], people)
-      const narrow = (id) => first.by("eva", `../x/statuses/${id}/audience`, { visibility: "only_me" }, "PUT")
+      const narrow = (id, visibility = "only_me") =>
+        first.by("eva", `../x/statuses/${id}/audience`, { visibility }, "PUT")
       const soup = yield* narrow(ids.soup)
       assert.include(soup, { audience: "only_me", content: "<p>soup</p>" })
       assert.notProperty(soup, "feeds")
       yield* narrow(ids.kept)
+      yield* narrow(ids.stew, "private")
       yield* first.by("eva", `statuses/${ids.deleted}`, {}, "DELETE")
       const readers = {
         "kept": ["eva"],
@@ -265,7 +272,8 @@ it.live(
         "kept/kim": ["eva", "kim"],
         "deleted/jo": ["jo"],
         "deleted/kim": ["kim"],
-        "soup": ["eva"]
+        "soup": ["eva"],
+        "stew": people
       }
       assert.deepStrictEqual(yield* readersIn(first), readers)
 
@@ -277,6 +285,20 @@ it.live(
       const late = post("late", "kim", "2020-01-05", { in_reply_to: "deleted/jo", visibility: "comment" })
       yield* importInto(second.east, linesOf([late]))
       assert.deepStrictEqual(yield* readersIn(second), { ...readers, late: ["kim"] })
+
+      for (const { by, east } of [first, second]) {
+        const { soup, stew } = yield* idsIn(east)
+        for (const id of [soup, stew]) {
+          assert.include(yield* by("eva", `statuses/${id}`, {}, "GET"), { reblogs_count: 1 })
+        }
+        const jo = yield* by("jo", "accounts/verify_credentials", {}, "GET")
+        const shownTo = (name) =>
+          Effect.map(
+            by(name, `accounts/${jo.id}/statuses`, {}, "GET"),
+            (all) => all.flatMap(({ reblog }) => reblog?.external_id ?? []).toSorted()
+          )
+        assert.deepStrictEqual(yield* Effect.forEach(["eva", "kim", "olga"], shownTo), [["soup", "stew"], ["stew"], []])
+      }
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
   120_000
 )

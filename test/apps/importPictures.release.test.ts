@@ -1,4 +1,4 @@
-/** Tests the pictures and reposts of an import, in two cells, and that an export keeps them. */
+/** Tests the pictures, comments and reposts of an import, in two cells, and that an export keeps them. */
 import { assert, inject, it } from "@effect/vitest"
 import { exportData } from "@rookery/cluster/admin/imports/ExportData"
 import { defaultLimits } from "@rookery/front/Settings"
@@ -100,8 +100,60 @@ const data = [
   repost("ann", "soup", "2022-03-05"),
   repost("bob", "p1", "2019-01-01", { visibility: "unlisted" }),
   repost("bob", "secret", "2023-01-01"),
-  repost("ann", "secret", "2023-01-01")
+  post("remark", "ann", "2021-01-03", { in_reply_to: "secret" }),
+  repost("bob", "remark", "2023-01-01")
 ]
+
+it.live(
+  "comments and reposts of narrowed posts have the same readers when their people are in two cells",
+  () =>
+    Effect.gen(function*() {
+      const { all, by, east, onlyOpen } = yield* setUp(2)
+      yield* importInto(east, linesOf([person("eva"), person("kim")]))
+      yield* onlyOpen(1)
+      const people = ["eva", "jo", "kim", "sam"]
+      const lines = [
+        ...people.map((id) => person(id)),
+        ...[["jo", "eva"], ["kim", "eva"], ["sam", "jo"]].map(([fan, author]) => follow(fan, author)),
+        post("root", "eva", "2020-01-01", { visibility: "private" }),
+        post("implied", "jo", "2020-01-02", { in_reply_to: "root", text: "@sam look" }),
+        post("named", "kim", "2020-01-03", { in_reply_to: "implied", visibility: "comment" }),
+        post("deep", "jo", "2020-01-04", { in_reply_to: "named" }),
+        post("own", "jo", "2020-01-05", { in_reply_to: "root", visibility: "private" }),
+        post("note", "eva", "2020-01-06", { visibility: "only_me" }),
+        post("below note", "jo", "2020-01-07", { in_reply_to: "note", visibility: "comment" }),
+        ...["root", "note"].map((id) => repost("jo", id, "2020-01-08"))
+      ]
+      assert.include((yield* importInto(east, linesOf(lines))).reposts, { written: 2 })
+      const written = yield* Effect.forEach(
+        all,
+        (at) => query(at, "SELECT id::text FROM posts WHERE NOT is_remote(id) ORDER BY id")
+      )
+      assert.deepStrictEqual(written.map(({ length }) => length), [3, 6])
+
+      const wanted = written.flat().map(({ id }) => `id[]=${String(id)}`).join("&")
+      const nameOf = ({ external_id, reblog }) => external_id ?? `repost of ${reblog.external_id}`
+      const thread = ["root", "implied", "named", "deep", "repost of root"]
+      const expected = {
+        eva: [...thread, "note", "below note", "repost of note"],
+        jo: [...thread, "own", "below note"],
+        kim: thread,
+        sam: ["own"]
+      }
+      for (const [reader, names] of Object.entries(expected)) {
+        const read = Effect.map(by(reader, `statuses?${wanted}`), (found) => found.map(nameOf).toSorted().join())
+        yield* until(`${reader} reads ${names.join()}`, read, (found) => found === names.toSorted().join())
+        assert.isEmpty(yield* by(reader, "notifications"))
+      }
+      const counted = by("kim", `statuses/${written[0][0].id}`)
+      yield* until("the root counts both", counted, (root) => root.replies_count === 1 && root.reblogs_count === 1)
+      for (const at of all) {
+        const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
+        assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
+      }
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  180_000
+)
 
 it.live(
   "pictures and reposts are imported once, in silence, and survive an export",
@@ -153,7 +205,7 @@ it.live(
       const { leftOut, text } = yield* exportFrom(east, "csv", undefined, exported)
       assert.deepStrictEqual([...leftOut], [])
       const moved = yield* to.run(text, exported)
-      assert.deepStrictEqual([moved.profilePictures.written, moved.posts.written, moved.reposts.written], [3, 7, 3])
+      assert.deepStrictEqual([moved.profilePictures.written, moved.posts.written, moved.reposts.written], [3, 8, 3])
       assert.strictEqual((yield* exportFrom(to.east, "csv", undefined, yield* Program.folder)).text, text)
       const [, , copy] = yield* to.statusesOf("bob")
       assert.deepNestedInclude(copy.media_attachments[0], { description: "A soup", "meta.original.width": 800 })

@@ -98,7 +98,9 @@ export const command = Command.make(
       likes.lines > 0 && describe("likes", likes),
       reposts.lines > 0 && describe("reposts", { ...reposts, lines: reposts.lines - tooMany.repost }),
       tooMany.repost > 0 &&
-      `further reposts: ${count(tooMany.repost)} left out, since their posts are private, or a block forbids them`,
+      `further reposts: ${
+        count(tooMany.repost)
+      } left out, since their posts cannot be reposted, or a block forbids them`,
       blocks.lines > 0 && describe("blocks", { ...blocks, lines: blocks.lines - tooMany.block }),
       mutes.lines > 0 && describe("mutes", { ...mutes, lines: mutes.lines - tooMany.mute }),
       tooMany.block + tooMany.mute > 0 &&

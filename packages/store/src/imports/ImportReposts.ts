@@ -4,8 +4,8 @@ import { type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
 import { Array, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { float8s, int2s, int8s } from "../db/Statement.ts"
-import { isFollowersOnly } from "../posts/AudienceSql.ts"
-import { mayRepost } from "../posts/PublishRows.ts"
+import { isFollowersOnly, isOnlyMe, isOpenToFollowers } from "../posts/AudienceSql.ts"
+import { unblocked } from "../posts/PublishRows.ts"
 import type { Act } from "./ImportLikes.ts"
 import { countPosts } from "./ImportPosts.ts"
 import { freeIds, type Limited, type Propose } from "./ImportWrites.ts"
@@ -17,9 +17,12 @@ export interface EarlierRepost extends Act {
   readonly visibility: Visibility
 }
 
+/** The post may have been public at the time of the repost. Only readers of the post see the repost, as after a narrowing. */
+const isAllowed = `((${isOpenToFollowers("p")} OR ${isOnlyMe("p")}) AND ${unblocked})`
+
 /**
  * Call it in a transaction. It leaves out reposts that exist or were taken back, and those of deleted posts. `tooMany`
- * counts those that the API would refuse. A repost has its time only in its id, and is never older than its post.
+ * counts those that are not allowed. A repost has its time only in its id, and is never older than its post.
  */
 export const write = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
@@ -36,8 +39,10 @@ export const write = Effect.fnUntraced(function*(
   const ids = yield* freeIds(sql, reposts, (repost) => propose(timeOf(repost), repost.account))
   const [written] = yield* sql<Limited>`
     WITH candidate AS MATERIALIZED (
-      SELECT c.id, c.author, c.post, c.at, a.no, ${sql.literal(mayRepost)} AS is_allowed,
-        CASE WHEN ${sql.literal(isFollowersOnly("p"))} THEN p.visibility ELSE c.visibility END AS visibility
+      SELECT c.id, c.author, c.post, c.at, a.no, ${sql.literal(isAllowed)} AS is_allowed,
+        CASE WHEN p.author = c.author AND ${
+          sql.literal(isFollowersOnly("p"))
+        } THEN p.visibility ELSE c.visibility END AS visibility
       FROM unnest(${int8s(ids)}, ${accounts}, ${int8s(reposts.map(({ post }) => post))}, ${float8s(times)},
         ${int2s(reposts.map(({ visibility }) => visibilityNumber(visibility)))}) AS c (id, author, post, at, visibility)
       JOIN authors a ON a.account = c.author JOIN post_by_id(c.post) p ON p.deleted_at IS NULL AND p.repost_of IS NULL

@@ -48,7 +48,7 @@ export const target = `
   CROSS JOIN LATERAL (SELECT FROM authors WHERE account = p.author AND NOT disabled OFFSET 0) o`
 
 /** A ban is the group's block. */
-const unblocked = `NOT ${blockedText("c.author", "p.author")} AND (NOT ${isInGroup("p")} OR NOT ${
+export const unblocked = `NOT ${blockedText("c.author", "p.author")} AND (NOT ${isInGroup("p")} OR NOT ${
   blockedText("c.author", groupOf("p"))
 })`
 
