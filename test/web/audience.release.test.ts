@@ -120,10 +120,15 @@ it("a narrowed post stays with followers, and leaves their open tabs once it is 
   await shown(page, "A hasty word", 0)
   await postWith(sam.page, "A hasty word").getByRole("img", { name: "Followers" }).waitFor()
 
+  const comment = await write("marta", "Too late", { in_reply_to_id: id })
   await page.goto("/@ada")
   await narrow(/^Only me/)
   await postWith(page, "A hasty word").getByRole("img", { name: "Only me" }).waitFor()
   await shown(sam.page, "A hasty word", 0)
+
+  // Marta would never see an answer to her comment.
+  await page.goto(`/write?reply=${comment}`)
+  await audienceIs(page, "Only you can see this.")
 
   await page.goto("/write")
   await openAudience(page)

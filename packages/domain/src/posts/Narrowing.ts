@@ -1,9 +1,9 @@
 /** An author gives a published post fewer readers. Its stored visibility only ever rises (docs/decisions/0218). */
 import * as Audience from "./Audience.ts"
+import { type Target, targets } from "./NarrowingTargets.ts"
 import { type Post, visibilityNumber } from "./Post.ts"
 
-export const targets = ["unlisted", "private", "only_me"] as const
-export type Target = (typeof targets)[number]
+export { type Target, targets }
 
 /** The target with this stored visibility. Undefined for that of public posts. */
 export const targetOf = (visibility: number): Target | undefined => targets[visibility - 1]

@@ -1,33 +1,31 @@
 /** Asks how far to narrow the audience of published posts. Nothing is chosen at first, since there is no undo. */
+import { type Target, targets } from "@rookery/domain/posts/NarrowingTargets"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { useWords } from "../words/Words.ts"
 import { useAudienceTexts, useReaders } from "./Texts.ts"
 import type { Visibility } from "./Visibility.ts"
 
-const choices = ["unlisted", "private", "only_me"] as const
-export type Narrower = (typeof choices)[number]
-
 /** Empty for messages and comments, which keep their audience. */
-export const narrowerThan = (visibility: Visibility): ReadonlyArray<Narrower> => {
-  const at = ["public", ...choices].indexOf(visibility)
-  return at < 0 ? [] : choices.slice(at)
+export const narrowerThan = (visibility: Visibility): ReadonlyArray<Target> => {
+  const at = ["public", ...targets].indexOf(visibility)
+  return at < 0 ? [] : targets.slice(at)
 }
 
 interface NarrowFormProps {
   readonly from: Visibility
   readonly hint: string
-  readonly onNarrow: (to: Narrower, fields: FormData) => Promise<void>
+  readonly onNarrow: (to: Target, fields: FormData) => Promise<void>
   readonly onClose: () => void
   /** Further fields, which depend on the choice. */
-  readonly children?: (chosen: Narrower) => ReactNode
+  readonly children?: (chosen: Target) => ReactNode
 }
 
 export const NarrowForm = ({ children, from, hint, onClose, onNarrow }: NarrowFormProps): ReactNode => {
   const words = useWords()
   const texts = useAudienceTexts()
   const readers = useReaders()
-  const [chosen, setChosen] = useState<Narrower>()
+  const [chosen, setChosen] = useState<Target>()
   const [state, setState] = useState<{ readonly isBusy?: true; readonly problem?: string }>({})
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()

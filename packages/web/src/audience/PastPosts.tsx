@@ -1,4 +1,5 @@
 /** The part of the privacy settings that narrows all earlier posts at once, and shows the progress. */
+import type { Target } from "@rookery/domain/posts/NarrowingTargets"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useRef } from "react"
 import { useApi } from "../api/ApiContext.ts"
@@ -7,14 +8,14 @@ import { markStale } from "../api/Staleness.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import { type OwnAccount, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/Words.ts"
-import { type Narrower, narrowerThan, NarrowForm } from "./NarrowForm.tsx"
+import { narrowerThan, NarrowForm } from "./NarrowForm.tsx"
 import { useAudienceTexts } from "./Texts.ts"
 
 const queryKey = ["past-limit"]
 const pollMillis = 2_000
 
 /** "Only me" cannot be a default. */
-const defaultFor = (chosen: Narrower): Exclude<Narrower, "only_me"> => chosen === "only_me" ? "private" : chosen
+const defaultFor = (chosen: Target): Exclude<Target, "only_me"> => chosen === "only_me" ? "private" : chosen
 
 const Check = ({ children, name }: { readonly name: string; readonly children: string }): ReactNode => (
   <label className="choice">
@@ -26,7 +27,7 @@ const Check = ({ children, name }: { readonly name: string; readonly children: s
 const LimitForm = ({ onClose, own }: { readonly own: OwnAccount; readonly onClose: () => void }): ReactNode => {
   const [api, queries, words, texts, save] = [useApi(), useQueryClient(), useWords(), useAudienceTexts(), useSaveOwn()]
   // The settings come first, since they can be undone if the rest fails.
-  const limit = async (visibility: Narrower, fields: FormData): Promise<void> => {
+  const limit = async (visibility: Target, fields: FormData): Promise<void> => {
     const changes = {
       ...fields.has("lock") && { locked: true },
       ...fields.has("default") && { source: { privacy: defaultFor(visibility) } }

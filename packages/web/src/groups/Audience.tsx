@@ -38,8 +38,8 @@ export interface Audience {
   /** What the author can choose. */
   readonly groups: ReadonlyArray<Group>
   readonly visibilities: ReadonlyArray<Visibility>
-  /** For a comment: the author whose readers will see it, unless that is the writer or is not loaded. */
-  readonly commented: Account | undefined
+  /** For a comment: the author whose readers will see it, unless that is the writer or is not loaded. "nobody" below "only me". */
+  readonly commented: Account | "nobody" | undefined
   /** Why the draft cannot be sent. */
   readonly problem: string | undefined
 }
@@ -53,10 +53,11 @@ const namesIn = (draft: Draft, { pictures, text, warning = "" }: Part, host: str
     host
   )
 
-const useCommented = ({ visibility }: Draft, parent: Post | undefined): Account | undefined => {
+const useCommented = ({ visibility }: Draft, parent: Post | undefined): Audience["commented"] => {
   const me = useMe()?.id
   const id = visibility === "comment" ? parent && rootBelow(parent) : undefined
   const root = useQuery({ ...parentQuery(useApi(), useQueryClient(), id ?? ""), enabled: id !== undefined }).data
+  if (root?.audience === "only_me") return "nobody"
   return root?.account.id === me ? undefined : root?.account
 }
 
@@ -139,7 +140,7 @@ export const AudienceNote = ({ audience, button, visibility }: AudienceNoteProps
   const readers = useReaders()
   const narrower = useIsMembersOnly() ? texts.membersOnly : undefined
   const text = group === undefined
-    ? commented === undefined ? readers[visibility] : commentOn(nameOf(commented))
+    ? typeof commented === "object" ? commentOn(nameOf(commented)) : readers[commented ? "only_me" : visibility]
     : { ...texts.audience, ...narrower?.audience }[group.visibility](nameOf(group))
   const sentence = (
     <>

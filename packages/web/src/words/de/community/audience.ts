@@ -9,7 +9,7 @@ export const audience = {
     "Unter einem Beitrag für Follower sehen dann dessen Leser deine Antwort statt deiner Follower, auch wenn die App etwas anderes anzeigt.",
   narrow: "Sichtbarkeit einschränken",
   narrowHint:
-    "Der Beitrag behält „Gefällt mir“, Antworten und Datum. Antworten behalten ihre eigene Sichtbarkeit, und andere können eine Kopie gespeichert haben.",
+    "Der Beitrag behält „Gefällt mir“, Antworten und Datum. Kommentare erhalten die neue Sichtbarkeit des Beitrags, andere Antworten behalten ihre eigene. Andere können eine Kopie gespeichert haben.",
   noUndo: "Das lässt sich nicht rückgängig machen.",
   limit: "Einschränken",
   past: "Frühere Beiträge",

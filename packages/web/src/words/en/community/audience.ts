@@ -9,7 +9,7 @@ export const audience = {
     "Below a followers-only post, that post’s readers then see your reply instead of your followers, whatever the app says.",
   narrow: "Limit who can see this",
   narrowHint:
-    "The post keeps its likes, replies and date. Replies keep their own audience, and people may have saved a copy.",
+    "The post keeps its likes, replies and date. Comments get the post’s new audience, and other replies keep their own. People may have saved a copy.",
   noUndo: "This can’t be undone.",
   limit: "Limit",
   past: "Past posts",

@@ -9,7 +9,7 @@ export const audience = {
     "Bajo una publicación para seguidores, verán tu respuesta sus lectores en vez de tus seguidores, diga lo que diga la app.",
   narrow: "Limitar quién puede verla",
   narrowHint:
-    "La publicación conserva sus Me gusta, sus respuestas y su fecha. Las respuestas conservan su propia visibilidad, y alguien puede haber guardado una copia.",
+    "La publicación conserva sus Me gusta, sus respuestas y su fecha. Los comentarios reciben la nueva visibilidad de la publicación, y las demás respuestas conservan la suya. Alguien puede haber guardado una copia.",
   noUndo: "Esto no se puede deshacer.",
   limit: "Limitar",
   past: "Publicaciones anteriores",
