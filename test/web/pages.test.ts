@@ -142,6 +142,19 @@ describe("a profile and a hashtag", () => {
       assert.include(feed.text, words)
     }
   })
+
+  it("lose a narrowed post in their pages and feeds, which edge caches keep for minutes at most", async () => {
+    const { id } = await callAs(site(), "sam", "POST", "statuses", { status: "A hasty word on #signals" })
+    const paths = [`/@sam/${id}`, "/@sam", "/@sam.rss", "/tags/signals", "/tags/signals.rss"]
+    for (const path of paths) {
+      const { headers, text } = await get(path)
+      assert.include(text, "A hasty word", path)
+      const seconds = headers.get("cache-control")!.match(/\d+/g)!.reduce((sum, one) => sum + Number(one), 0)
+      assert.isAtMost(seconds, 600, path)
+    }
+    await callAs(site(), "sam", "PUT", `../x/statuses/${id}/audience`, { visibility: "private" })
+    for (const path of paths) assert.notInclude((await get(path)).text, "A hasty word", path)
+  })
 })
 
 describe("files of the app", () => {

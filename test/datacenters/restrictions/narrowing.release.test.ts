@@ -1,4 +1,4 @@
-/** A narrowing takes effect in other cells while restrictions wait, and repair finds one that was lost. */
+/** A narrowing takes effect in other cells while restrictions wait, and repair finds one that was lost, or a comment's root. */
 import { assert, describe, it } from "@effect/vitest"
 import * as ScanStore from "@rookery/datacenters/gossip/ScanStore"
 import { Effect } from "effect"
@@ -16,10 +16,10 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
     Cells.run(function*(cells) {
       const { east, south, west } = cells
       const [author, follower, blocked] = [yield* cells.join(east), yield* cells.join(west), yield* cells.join(west)]
-      const loner = yield* cells.join(east)
+      const [loner, commenter] = [yield* cells.join(east), yield* cells.join(south)]
       const strangers = [yield* cells.join(west), yield* cells.join(south)]
       yield* cells.settle
-      yield* follower.send("POST", `/v1/accounts/${author.id}/follow`)
+      for (const fan of [follower, commenter]) yield* fan.send("POST", `/v1/accounts/${author.id}/follow`)
       yield* cells.settle
       const narrow = ({ id }, visibility) => author.send("PUT", `/x/statuses/${id}/audience`, { visibility })
       const posts = yield* Effect.forEach(
@@ -57,13 +57,21 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
       yield* cells.settle
       yield* People.until("the follower's read", follower.status(first.id), ({ status }) => status === 200)
 
+      // Nobody in the west follows the commenter, so only the mention gives the comment a row there.
+      const comment = yield* commenter.post(`@${follower.name} so true`, { in_reply_to_id: first.id })
+      assert.include(comment, { audience: "comment" })
+      const isMention = ({ status }) => status?.id === comment.id
+      yield* People.until("the comment's mention", follower.get("/v1/notifications"), (all) => all.some(isMention))
+
       // A cell of 0.11 stores the version, and neither the visibility nor the parts.
       yield* narrow(lost, "private")
       yield* cells.settle
       yield* rows(west, `UPDATE posts SET visibility = 0, parts = NULL WHERE id = ${lost.id}`)
+      yield* rows(west, `UPDATE posts SET parts = NULL WHERE id = ${comment.id}`)
       // Its upgrade starts a full scan.
       yield* west.run(Effect.flatMap(ScanStore.make, (store) => store.noteLoss()))
       yield* Cells.holds(west, `(SELECT is_followers_only(visibility) FROM posts WHERE id = ${lost.id})`)
+      yield* Cells.holds(west, `(SELECT parts -> 'commentOn' IS NOT NULL FROM posts WHERE id = ${comment.id})`)
 
       yield* author.send("POST", "/x/audience/past", { visibility: "private" })
       for (const stranger of strangers) yield* loses(stranger, past)

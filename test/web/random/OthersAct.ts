@@ -86,6 +86,16 @@ export const postComesAndGoes: Story = async ({ kim, lists, random, step, tag, w
   if (random.chance(0.7)) await step("Kim deletes the post", () => kim.call("DELETE", path), "minute")
 }
 
+export const postIsNarrowed: Story = async ({ kim, lists, sam, step, tag, watch }) => {
+  const post = await kim.post(`Too hasty #${tag}`)
+  const narrow = (visibility: string) => () => kim.call("PUT", `../x/statuses/${post.id}/audience`, { visibility })
+  await sam.call("POST", `accounts/${kim.id}/follow`)
+  await watch("/", kim.profile, lists.open, `/tags/${tag}`, "/public", threadOf(post))
+  await step("Kim narrows a post to her followers", narrow("private"), "minute")
+  await step("Sam comments", () => sam.post("A comment", { in_reply_to_id: post.id }), "minute")
+  await step("Kim narrows it to herself", narrow("only_me"), "minute")
+}
+
 export const messageComesAndGoes: Story = async ({ ada, bob, random, step, watch }) => {
   await watch("/", "/conversations", `/conversations/@${ada.name}`)
   const [status, visibility] = [`@${bob.name} Gate 8`, "direct"]

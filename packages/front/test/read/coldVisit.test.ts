@@ -65,3 +65,31 @@ it.live("a cold visit sends few statements, and its reads write nothing", () => 
       assert.deepStrictEqual([second.account.id, second.reblog.id], [dan.id, original.id])
     }), { limits }).pipe(record)
 })
+
+it.live("narrowed posts and comments cost a cold Home no more statements than posts for followers", () => {
+  const { record, sent } = SentStatements.make()
+  return withFronts(2, ([warm, cold]) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const statementsOf = Effect.fnUntraced(function*(name, write) {
+        const [author, reader] = yield* Effect.forEach([name, `${name}_fan`], warm.signUp)
+        yield* warm.ok("POST", `/api/v1/accounts/${author.id}/follow`, { token: reader.token })
+        for (let i = 0; i < 5; i++) yield* write(author, reader)
+        yield* eventually(sql`SELECT FROM outbox`, (rows) => rows.length === 0)
+        yield* readLog(cold)
+        sent.length = 0
+        assert.lengthOf(yield* cold.ok("GET", "/api/v1/timelines/home", { token: reader.token }), 10)
+        return sent.length
+      })
+      const plain = (...people) => Effect.forEach(people, (one) => warm.post(one, "hi", { visibility: "private" }))
+      const commented = Effect.fnUntraced(function*(author, reader) {
+        const { id } = yield* warm.post(author, "hasty")
+        yield* warm.ok("PUT", `/api/x/statuses/${id}/audience?visibility=private`, { token: author.token })
+        yield* warm.post(reader, "so true", { in_reply_to_id: id, visibility: "comment" })
+      })
+      // The first visit also finds the runner.
+      yield* statementsOf("ann", plain)
+      const usual = yield* statementsOf("bob", plain)
+      assert.isAtMost(yield* statementsOf("cat", commented), usual)
+    }), { limits }).pipe(record)
+})

@@ -151,3 +151,33 @@ it.live("a live Home follows the timeline through edits, likes, follows, expirin
       })
     })
   }, Effect.scoped)))
+
+it.live("an app's server narrows posts, and live timelines follow", () =>
+  withFront(Effect.fnUntraced(function*(front) {
+    const { ann, app, bob } = yield* setUp(front)
+    const [home, feed] = [bob.liveHome(), bob.liveFeed("soup")]
+    const shows = (timeline, ...expected) =>
+      soon(() => assert.deepStrictEqual(timeline.getSnapshot().posts.map(({ visibility }) => visibility), expected))
+    yield* Effect.promise(() => bob.post("/api/v1/accounts/{id}/follow", { path: { id: accountRef("user:1%") } }))
+    for (const timeline of [home, feed]) yield* subscribed(timeline)
+    yield* Effect.promise(async () => {
+      await soon(() => assert.deepStrictEqual([home, feed].map((one) => one.getSnapshot().state), ["live", "live"]))
+      await ann.publish({ status: "Soup", external_id: "soup", feeds: ["soup"] })
+      for (const timeline of [home, feed]) await shows(timeline, "public")
+      const narrow = async (visibility, ...ids) => {
+        const statuses = ids.map((external_id) => ({ author: "user:1%", external_id, visibility }))
+        return (await app.put("/api/x/app/statuses/audience", { body: { statuses } })).map(({ code }) => code)
+      }
+      assert.deepStrictEqual(await narrow("private", "soup", "unknown"), [200, 404])
+      await shows(home, "private")
+      await shows(feed)
+      assert.isEmpty(await bob.get("/api/x/feeds/{name}/statuses", { path: { name: "soup" } }))
+      assert.deepStrictEqual(await narrow("unlisted", "soup"), [422])
+
+      const comment = await bob.publish({ status: "Salt", in_reply_to_id: postRef("soup", "user:1%") })
+      assert.include(comment, { audience: "comment" })
+      await bob.delete("/api/v1/statuses/{id}", { path: { id: comment.id } })
+      await ann.put("/api/x/statuses/{id}/audience", { path: { id: postRef("soup") }, body: { visibility: "only_me" } })
+      await shows(home)
+    })
+  }, Effect.scoped)))

@@ -1,55 +1,24 @@
 /** Comments, narrowing and limiting past posts, where the random stories of `groups/stories.slow.test.ts` do not look. */
 import { assert, it } from "@effect/vitest"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { numberOf } from "@rookery/domain/notifications/Notification"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
+import { importPosts } from "@rookery/store/graph/BulkImport"
 import * as PastLimitStore from "@rookery/store/posts/audience/PastLimitStore"
 import * as TimelineStore from "@rookery/store/timelines/TimelineStore"
 import { readLog } from "@rookery/testkit/caches/Caches"
 import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect, Stream } from "effect"
-import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"
-import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { eventually } from "../../fixtures/FrontFixture.ts"
 import { upload } from "../../fixtures/Pictures.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 import * as Streams from "../../fixtures/Streams.ts"
+import { withPeople } from "./People.ts"
 
 const idsOf = (list) => list.map(({ id }) => id)
-
-/** Jo and Kim follow Eva. Sam follows only Jo. */
-const withPeople = (story, options = {}) =>
-  withFront(
-    Effect.fnUntraced(function*(client) {
-      const [eva, jo, kim, sam] = yield* Effect.forEach(
-        ["eva", "jo", "kim", "sam"],
-        (name) =>
-          Effect.map(client.signUp(name), ({ id, token }) => {
-            const call = (method, path, json?) => client.call(method, `/api/${path}`, { token, json })
-            const ok = (method, path, json?) => client.ok(method, `/api/${path}`, { token, json })
-            return {
-              id,
-              token,
-              call,
-              ok,
-              post: (status, more = {}) => ok("POST", "v1/statuses", { status, ...more }),
-              narrow: (post, visibility) => ok("PUT", `x/statuses/${post.id}/audience`, { visibility }),
-              reads: (post) => Effect.map(call("GET", `v1/statuses/${post.id}`), ({ status }) => status === 200)
-            }
-          })
-      )
-      for (const [fan, { id }] of [[jo, eva], [kim, eva], [sam, jo]]) yield* fan.ok("POST", `v1/accounts/${id}/follow`)
-      const readersOf = (post) =>
-        Effect.map(
-          Effect.filter(Object.entries({ eva, jo, kim, sam }), ([, person]) => person.reads(post)),
-          (found) => found.map(([name]) => name).join(" ")
-        )
-      const sql = yield* SqlClient.SqlClient
-      yield* Effect.gen(() => story({ client, eva, jo, kim, readersOf, sam, sql }))
-    }, Effect.scoped),
-    options
-  )
 
 it.live("a comment is for the readers of its root, also if a restore makes that public", () =>
   withPeople(function*({ client, eva, jo, kim, readersOf, sam, sql }) {
@@ -247,6 +216,10 @@ it.live("full parts do not prevent narrowing", () =>
 
 it.live("limiting past posts goes on after a crash, and sends no live events", () =>
   withPeople(function*({ client, eva, jo, sam, sql }) {
+    // With these, the runner needs three steps.
+    const [{ id: author, no: authorNo }] = yield* sql`SELECT id, no FROM accounts WHERE username = 'eva'`
+    const idOf = (n) => Snowflake.make(Date.now() - 60_000, 900, n)
+    yield* importPosts(Array.from({ length: 238 }, (_, n) => ({ id: idOf(n), author, authorNo, text: "Old" })))
     const other = yield* sam.post("Hello")
     const posts = yield* Effect.forEach(
       Array.from({ length: 12 }),
@@ -268,10 +241,10 @@ it.live("limiting past posts goes on after a crash, and sends no live events", (
       yield* store.start(BigInt(eva.id), "private")
       assert.strictEqual(yield* store.step(5), 4)
       yield* Effect.flip(sql.withTransaction(Effect.andThen(store.step(5), Effect.fail("crash"))))
-      assert.include(yield* store.progress(BigInt(eva.id)), { isRunning: true, changed: 4, total: 12 })
+      assert.include(yield* store.progress(BigInt(eva.id)), { isRunning: true, changed: 4, total: 250 })
     }))
     const progress = yield* eventually(eva.ok("GET", "x/audience/past"), ({ state }) => state === "done")
-    assert.deepStrictEqual(progress, { state: "done", visibility: "private", changed: 12, total: 12 })
+    assert.deepStrictEqual(progress, { state: "done", visibility: "private", changed: 250, total: 250 })
 
     yield* drain(sql, "outbox")
     const readBy = (person) => person.ok("GET", `v1/statuses?${posts.map(({ id }) => `id[]=${id}`).join("&")}`)

@@ -187,6 +187,12 @@ it.live("lets shared links trend after their review, lists their posts, and cred
       assert.isEmpty(yield* timeline(`max_id=${ids[0]}`))
       assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/link?url=http://site.test/new")).status, 404)
 
+      const hasty = yield* client.post(ann, url)
+      yield* jobsDone(sql)
+      yield* eventually(timeline(""), (found) => found.includes(hasty.id))
+      yield* client.ok("PUT", `/api/x/statuses/${hasty.id}/audience?visibility=unlisted`, { token: ann.token })
+      assert.deepStrictEqual(yield* timeline(""), ids.toReversed())
+
       const root = "/api/v1/admin/trends/links"
       const decide = (path: string) => client.ok("POST", `${root}/${path}`, { token: mona.token })
       const [candidate] = yield* mona.get(root)
