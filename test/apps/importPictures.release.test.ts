@@ -145,7 +145,7 @@ it.live(
         yield* until(`${reader} reads ${names.join()}`, read, (found) => found === names.toSorted().join())
         assert.isEmpty(yield* by(reader, "notifications"))
       }
-      const counted = by("kim", `statuses/${written[0][0].id}`)
+      const counted = by("kim", `statuses/${String(written[0][0].id)}`)
       yield* until("the root counts both", counted, (root) => root.replies_count === 1 && root.reblogs_count === 1)
       for (const at of all) {
         const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))

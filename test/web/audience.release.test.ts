@@ -179,8 +179,10 @@ it("a chat can be left, and stays apart when a member is suspended", async () =>
   await runSql(site(), (sql) => sql`UPDATE accounts SET disabled_at = now() WHERE id = ${lena}`)
   await soon(async () => {
     await page.goto("/conversations")
-    await page.getByText("1 unavailable account").first().click({ timeout: 3_000 })
+    await page.getByText("1 unavailable account").first().waitFor({ timeout: 3_000 })
   })
+  await sees(page, "Just us")
+  await page.getByText("1 unavailable account").first().click()
   await bubbles(page, history)
   assert.strictEqual(await page.getByRole("textbox", { name: "Write a message" }).count(), 0)
   await isAccessible(page)
