@@ -97,7 +97,7 @@ it.live("60 requests at once narrow, edit and answer a post, and the narrowest a
       eva.call("POST", "x/audience/past", { visibility: "private" }),
       jo.call("POST", "v1/statuses", { status: "Answer", in_reply_to_id: post.id })
     ]
-    const answers = yield* Effect.all(Array(10).fill(acts).flat(), { concurrency: "unbounded" })
+    const answers = yield* Effect.all(Array.from({ length: 10 }, () => acts).flat(), { concurrency: "unbounded" })
     assert.deepStrictEqual(answers.filter(({ status }) => ![200, 404, 422, 429].includes(status)), [])
     yield* eventually(eva.ok("GET", "x/audience/past"), ({ state }) => state === "done")
     assert.strictEqual(yield* readersOf(post), "eva")
