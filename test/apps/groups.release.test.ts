@@ -68,7 +68,16 @@ it.live("an app sets members of another cell, who read their group at once", () 
       { external_id: "bob", reason: "blocked" }
     ])
 
+    const withAnnAs = (role: string, ...more: Array<object>) =>
+      as("", { members: [{ external_id: "ann", role }, ...more] })
+    yield* client.ok("PUT", path, withAnnAs("owner"))
+    yield* app.person("gone")
+    yield* client.ok("DELETE", `${Apps.accountsPath}/gone`, as(""))
+    yield* everywhere("EXISTS (SELECT FROM app_accounts WHERE account IS NULL)")
     network.cut("east", "west")
+    // Only the silent cell could tell whether this id has a new account.
+    assert.strictEqual((yield* first.call("PUT", path, withAnnAs("moderator", { external_id: "gone" }))).status, 503)
+    assert.strictEqual((yield* first.ok("GET", "/api/x/groups/ext:club", as("ann"))).membership.role, "moderator")
     const onlyCat = as("", { members: [{ external_id: "cat" }] })
     assert.strictEqual((yield* first.call("PUT", path, onlyCat)).status, 503)
     assert.strictEqual((yield* first.call("GET", `/api/v1/statuses/${anns.id}`, as("ann"))).status, 404)
@@ -80,6 +89,11 @@ it.live("an app sets members of another cell, who read their group at once", () 
     const token = yield* app.sign("cat")
     const forged = client.call("POST", "/api/v1/statuses", { token, json: { status: "Far", custom: { km: 500 } } })
     yield* until("the switch holds in cat's cell", forged, ({ status }) => status === 403)
+
+    // A cell that misses an id copies the newest links first.
+    yield* first.ok("PUT", "/api/x/app/groups/new", as("", {}))
+    assert.strictEqual((yield* client.call("GET", "/api/x/groups/ext:none", as("cat"))).status, 404)
+    assert.lengthOf(yield* query(all[1]!, "SELECT FROM app_groups WHERE external_id = 'new'"), 1)
 
     // A group whose account another cell owns.
     const far = yield* client.ok("POST", "/api/x/groups", as("cat", { username: "far", visibility: "private" }))
@@ -164,7 +178,7 @@ it.live("an import and an export carry groups with their members, bans and posts
     yield* client.ok("DELETE", "/api/x/app/groups/ann", as(""))
     const late = [
       post("new", "cat", "2020-02-01", { group: "ann" }),
-      post("re", "bob", "2020-02-01", { in_reply_to: "yes" })
+      post("re", "bob", "2020-02-01", { in_reply_to: "yes", visibility: "public" })
     ]
     const again = yield* importInto(east, linesOf(lines))
     assert.deepStrictEqual([again.groups, again.members, again.bans, again.posts].map((one) => one.written), [

@@ -223,7 +223,7 @@ describe("accounts", () => {
         )
         yield* rookery(["apps", "keys", "revoke", id], 0, /revoked the key/)
         yield* soon(check(`${secret}:42`), (status) => status === 401)
-        yield* rookery(["apps", "remove", "Recipes"], 1, /has keys or accounts/)
+        yield* rookery(["apps", "remove", "Recipes"], 1, /has keys, accounts or groups/)
       })),
     120_000
   )

@@ -6,7 +6,7 @@ import m0186_left_chats from "./0186_left_chats.ts"
 import m0187_audiences from "./0187_audiences.ts"
 import m0188_split_sweep from "./0188_split_sweep.ts"
 import m0194_app_groups from "./0194_app_groups.ts"
-import m0199_functions from "./0199_functions.ts"
+import m0200_functions from "./0200_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
 import m0002_follows from "./released/0002_follows.ts"
 import m0003_posts from "./released/0003_posts.ts"
@@ -300,5 +300,5 @@ export const migrations = {
   "0187_audiences": m0187_audiences,
   "0188_split_sweep": m0188_split_sweep,
   "0194_app_groups": m0194_app_groups,
-  "0199_functions": m0199_functions
+  "0200_functions": m0200_functions
 }

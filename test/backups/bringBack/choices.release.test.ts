@@ -218,6 +218,29 @@ it(
 )
 
 it(
+  "an app's group returns under its id, unless a new group has that id",
+  () => inVillage(async ({ actor, bringBack, erase, file, settle, succeed, whileRunning }) => {
+    await succeed("apps", "add", "Recipes")
+    const app = actor((await succeed("apps", "keys", "create", "Recipes")).trim().split("\n").at(-1))
+    const names = ["cooks", "bakers"]
+    await whileRunning(async () => {
+      for (const username of names) await app(`PUT x/app/groups/${username}`, { username })
+    })
+    await succeed("backup", file)
+    await whileRunning(async () => {
+      for (const name of names) await app(`DELETE x/app/groups/${name}`)
+      await settle()
+      await erase()
+      await app("PUT x/app/groups/bakers", {})
+    })
+    assert.include((await bringBack("--group", "bakers", "--yes")).output, "has taken its id in its app")
+    expect(await bringBack("--group", "cooks", "--yes")).toMatchObject({ code: 0 })
+    await whileRunning(async () => expect((await app("GET x/app/groups/cooks")).group.username).toBe("cooks"))
+  }),
+  600_000
+)
+
+it(
   "a mistake in the command gets an error that names it",
   () => inVillage(async ({ bringBack, file, sql, succeed }) => {
     await succeed("accounts", "create", "ann", "--email", "ann@example.org", "--password", password)

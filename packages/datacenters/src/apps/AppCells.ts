@@ -142,7 +142,7 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
     copyLinks: (cell) =>
       cell === datacenters.own ?
         Effect.succeed(true) :
-        TableReplication.catchUp(topology, cell, (name) => name === "app_accounts").pipe(
+        TableReplication.catchUp(topology, cell, (name) => name === "app_accounts" || name === "app_groups").pipe(
           Effect.catchTag(["DatacenterUnreachable", "NotCaughtUp"], () => Effect.succeed(false)),
           Effect.provideService(SqlClient.SqlClient, sql)
         ),

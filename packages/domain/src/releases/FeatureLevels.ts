@@ -23,7 +23,7 @@ export const features = {
   /** 0.11 shows a comment only to its author, and keeps a narrowed post of another datacenter as wide as it was. */
   audiences: 8,
   /** 0.11 lets every token of an app write custom fields. */
-  appSwitches: 8,
+  protectedFields: 8,
   /** Cells of 0.11 do not take part in the import and export of groups. */
   importedGroups: 8
 } as const

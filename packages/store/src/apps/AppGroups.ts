@@ -38,7 +38,7 @@ export const make = (sql: SqlClient.SqlClient) => {
       Effect.asVoid(sql`
         DELETE FROM app_groups m WHERE ${named(app, externalId)}
           AND (account IS NULL OR ${sql.literal(isDeleted("m.account"))})`),
-    /** For a group of this datacenter. */
+    /** Returns each person's present role in a group of this datacenter, and what keeps an app from adding them. */
     candidates: (group: AccountId, people: ReadonlyArray<AccountId>): Sql<ReadonlyArray<Candidate>> => sql<Candidate>`
       SELECT p.id, coalesce(a.gone OR a.username <> '', false) AS "hasArrived",
         CASE WHEN (SELECT active FROM follows WHERE follower = p.id AND followee = g.id)

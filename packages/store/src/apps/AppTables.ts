@@ -27,7 +27,7 @@ export const appTables: Tables = {
     returns: {
       accounts: "account",
       onConflict: `(app, id_hash) DO UPDATE
-        SET (external_id, account) = (excluded.external_id, excluded.account) WHERE t.account IS NULL`
+        SET (external_id, account) = (excluded.external_id, excluded.account)`
     },
     technical: "app id_hash external_id account"
   },

@@ -2767,7 +2767,7 @@ ALTER TABLE webhook_deliveries ADD CONSTRAINT webhook_deliveries_pkey PRIMARY KE
 CREATE INDEX webhook_deliveries_age ON webhook_deliveries USING btree (queued_at);
 CREATE INDEX webhook_deliveries_due ON webhook_deliveries USING btree (hook, due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX webhook_deliveries_of_hook ON webhook_deliveries USING btree (hook, state, id);
-CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids();
+CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text OR new.event = 'group.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids();
 
 -- Webhooks that are paused after a 429.
 CREATE TABLE webhook_pauses (

@@ -49,7 +49,8 @@ export const adopt = (sql: SqlClient.SqlClient, app: ImportingApp, id: AccountId
 
 /**
  * Gives roles to people who have never been in their groups. Call it before their follows are written, so that an
- * interrupted import loses no role, and a repeated one restores none. A role has no effect without the follow.
+ * interrupted import loses no role, and a repeated import does not give back a role that was taken away.
+ * A role has no effect without the follow.
  */
 export const giveRoles = (sql: SqlClient.SqlClient, roles: ReadonlyArray<Role>): Sql<void> =>
   Effect.asVoid(sql`

@@ -136,18 +136,16 @@ const withParts = (draft: PostDraft, changes: Parts.Changes): PostDraft =>
   )
 
 /**
- * A reply without a visibility stays in its parent's private group, or is a comment if it can be. An import writes no
- * messages, so it is at least `private` otherwise.
+ * A reply stays in its parent's private group, as in the API. Another reply without a visibility is a comment if it can
+ * be. An import writes no messages, so it is at least `private` otherwise.
  */
 const withAudience = (
   { author, draft, inheritsVisibility, isComment }: EarlierPost,
   parent: Parent | undefined
 ): PostDraft => {
-  if (
-    inheritsVisibility === true && parent?.group &&
-    Audience.isPrivateGroup(Audience.fromNumber(parent.visibility!, "group"))
-  ) {
-    return withParts({ ...draft, visibility: Audience.storedWithMark }, { group: parent.group })
+  const isParentPrivate = parent?.group && Audience.isPrivateGroup(Audience.fromNumber(parent.visibility!, "group"))
+  if (isParentPrivate && !Audience.isOnlyMe(Audience.of(draft))) {
+    return withParts({ ...draft, visibility: Audience.storedWithMark }, { group: parent.group, feeds: null })
   }
   const root = parent?.root ?? null
   const continuesOwn = parent?.author === author && parent.visibility === stored.followers

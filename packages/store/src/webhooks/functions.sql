@@ -11,11 +11,13 @@ BEGIN
   NEW.app_ids := nullif(jsonb_strip_nulls(
     jsonb_build_object('post', (SELECT parts -> 'externalId' FROM posts WHERE id = NEW.object)) || coalesce((
       SELECT jsonb_build_object('app', m.app::text, 'account', m.external_id)
-      FROM app_accounts m JOIN webhooks h ON h.id = NEW.hook AND h.private WHERE m.account = NEW.actor), '{}')), '{}');
+      FROM (SELECT app, external_id FROM app_accounts WHERE account = NEW.actor
+        UNION ALL SELECT app, external_id FROM app_groups WHERE account = NEW.object) m
+      JOIN webhooks h ON h.id = NEW.hook AND h.private), '{}')), '{}');
   RETURN NEW;
 END $$;
 CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW
-  WHEN (new.event = 'status.deleted' OR new.event = 'account.deleted') EXECUTE FUNCTION webhook_keep_app_ids();
+  WHEN (new.event = 'status.deleted' OR new.event = 'account.deleted' OR new.event = 'group.deleted') EXECUTE FUNCTION webhook_keep_app_ids();
 
 -- Creates the triggers on new posts, likes and notifications while a hook needs them, so that other servers do not pay for
 -- them. Only the recipient's datacenter has a notification, so it also reports those that replication has caused.

@@ -1,4 +1,4 @@
-/** Finds an app's accounts by its own ids, in whichever cell they are. */
+/** Finds an app's accounts and groups by its own ids, in whichever cell they are. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { App, AppStore } from "@rookery/store/apps/AppStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -11,7 +11,7 @@ interface Needs extends Pick<Deps, "registry"> {
   readonly apps: AppStore["Service"]
 }
 
-const cellAway = unavailable("The cell of this account cannot be reached at the moment, try again shortly", 1)
+const cellAway = unavailable("A cell that may know this id cannot be reached at the moment, try again shortly", 1)
 
 /** Returns null for a deleted account, and no entry for an unknown id. The caller bounds the number of ids. */
 export const find = Effect.fnUntraced(function*(
@@ -27,4 +27,15 @@ export const find = Effect.fnUntraced(function*(
   const cells = yield* orUnavailable(Effect.forEach(lacking, (id) => appCells.find(app, id, false), all))
   const copied = yield* Effect.forEach(new Set(cells.filter(Predicate.isNotUndefined)), appCells.copyLinks, all)
   return yield* copied.includes(false) ? Effect.fail(cellAway) : apps.accountsOf(app.id, externalIds)
+})
+
+/** A group may be so new that only the app's cell has its link. */
+export const findGroup = Effect.fnUntraced(function*(
+  { apps, registry: { appCells } }: Needs,
+  app: App,
+  externalId: string
+): Effect.fn.Return<AccountId | undefined, ApiError | StoreError> {
+  const known = yield* apps.groupOf(app.id, externalId)
+  if (known !== undefined || appCells === undefined || app.isOwn) return known
+  return yield* (yield* appCells.copyLinks(app.datacenter)) ? apps.groupOf(app.id, externalId) : Effect.fail(cellAway)
 })

@@ -32,14 +32,14 @@ export const addAppWith = Effect.fnUntraced(function*(store: Store, name: string
 })
 
 const upgrading = withCode(
-  unavailable("Switches can be turned on once the server's upgrade is finished", 60),
+  unavailable("protect_fields can be turned on once the server's upgrade is finished", 60),
   "upgrading"
 )
 
 export const setSwitches = Effect.fnUntraced(
   function*(store: Store, levels: FeatureLevelStore["Service"], app: App, wanted: Switches, audit: AuditInfo) {
-    const turnsOn = Object.values(wanted).includes(true)
-    if (turnsOn && !(yield* levels.allEverywhere("appSwitches"))) return yield* Effect.fail(upgrading)
+    const turnsOn = wanted.protect_fields === true
+    if (turnsOn && !(yield* levels.allEverywhere("protectedFields"))) return yield* Effect.fail(upgrading)
     return yield* store.setSwitches(app, wanted, audit)
   }
 )

@@ -77,7 +77,7 @@ export interface AppCells {
   /** The names of all datacenters, by their numbers. An app may choose any of them, also outside its site. */
   readonly names: ReadonlyArray<string>
   readonly ownerOf: (account: AccountId) => number | undefined
-  /** Copies the newest links between apps' ids and accounts from a cell. Returns false if it does not answer. */
+  /** Copies the newest links between apps' ids and accounts or groups from a cell. Returns false if it does not answer. */
   readonly copyLinks: (cell: number) => Effect.Effect<boolean, StoreError>
   /** The cell of an app's group. Undefined if the id has no group. */
   readonly ofGroup: (app: App, externalId: string) => Effect.Effect<number | undefined, StoreError>

@@ -165,7 +165,7 @@ const renderers = {
   "favourite.deleted": favourite,
   "group.created": group,
   "group.updated": group,
-  "group.deleted": fixed(({ object }) => ({ id: String(object) })),
+  "group.deleted": fixed((one) => ({ id: String(one.object), ...AppIds.ofDeletedAccount(one) })),
   "group.joined": membership,
   "group.left": membership,
   "report.created": report,

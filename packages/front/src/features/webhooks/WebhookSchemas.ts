@@ -70,8 +70,7 @@ export const WebhookEvent = named("WebhookEvent", "What a webhook receives. `typ
       ["account.created", "account.approved", "account.updated"],
       either(AdminAccount, object({ id: Id, username: Text, created_at: Time, account: Account }))
     ),
-    eventOf(["account.deleted"], object({ id: Id, ...appIds() })),
-    eventOf(["group.deleted"], object({ id: Id })),
+    eventOf(["account.deleted", "group.deleted"], object({ id: Id, ...appIds() })),
     eventOf(["status.created", "status.updated"], Status),
     eventOf(
       ["status.deleted"],

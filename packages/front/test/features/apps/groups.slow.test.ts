@@ -8,6 +8,7 @@ import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"
 import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
+import * as Receivers from "../../fixtures/Receivers.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
 const path = "/api/x/app/groups/club"
@@ -138,25 +139,31 @@ it.live("the key sets only the app's accounts, and respects bans, blocks and san
     assert.isEmpty(yield* sql`SELECT FROM group_invitations UNION ALL SELECT FROM group_roles`)
 
     yield* suspend(group)
-    assert.strictEqual((yield* client.call("PUT", path, { ...server, json: { note: "Back" } })).status, 403)
+    for (const method of ["PUT", "DELETE"]) assert.strictEqual((yield* client.call(method, path, server)).status, 403)
   })))
 
 it.live("an app's group needs no owner, and promotes nobody", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const { ann, app, owner, roles, server, sql } = yield* setUp(client)
-    const library = createAppClient({ url: client.base, serverKey: app.server.secret })
-    const members = list({ ann: "owner", bob: "moderator", cat: "member" })
-    const { group } = yield* Effect.promise(() => library.setGroup("club", { joining: "open", members }))
-    yield* client.ok("POST", `/api/x/groups/${groupRef("club")}/leave`, ann)
-    yield* Effect.promise(() => library.changeMembers("club", [{ external_id: "ann", role: "owner" }]))
-    assert.strictEqual((yield* roles).ann, "owner")
-    yield* client.ok("DELETE", `${Apps.accountsPath}/ann`, server)
-    yield* eventually(sql`SELECT FROM accounts WHERE id = ${ann.id}`, ({ length }) => length === 0)
-    yield* sweepGroups(sql)
-    assert.deepStrictEqual(yield* roles, { bob: "moderator", cat: "member" })
-    yield* client.ok("PATCH", "/api/x/admin/settings", { ...owner, json: { spam_protection: true } })
-    assert.deepStrictEqual(Groups.idsOf(yield* client.ok("GET", Groups.path)), [group.id])
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { ann, app, owner, roles, server, sql } = yield* setUp(client)
+      const library = createAppClient({ url: client.base, serverKey: app.server.secret })
+      const members = list({ ann: "owner", bob: "moderator", cat: "member" })
+      const { group } = yield* Effect.promise(() => library.setGroup("club", { joining: "open", members }))
+      yield* client.ok("POST", `/api/x/groups/${groupRef("club")}/leave`, ann)
+      yield* Effect.promise(() => library.changeMembers("club", [{ external_id: "ann", role: "owner" }]))
+      assert.strictEqual((yield* roles).ann, "owner")
+      yield* client.ok("DELETE", `${Apps.accountsPath}/ann`, server)
+      yield* eventually(sql`SELECT FROM accounts WHERE id = ${ann.id}`, ({ length }) => length === 0)
+      yield* sweepGroups(sql)
+      assert.deepStrictEqual(yield* roles, { bob: "moderator", cat: "member" })
+      yield* client.ok("PATCH", "/api/x/admin/settings", { ...owner, json: { spam_protection: true } })
+      assert.deepStrictEqual(Groups.idsOf(yield* client.ok("GET", Groups.path)), [group.id])
 
-    yield* Effect.promise(() => library.deleteGroup("club"))
-    yield* eventually(sql`SELECT FROM app_groups WHERE external_id IS NOT NULL`, ({ length }) => length === 0)
-  })))
+      const hook = yield* Receivers.hook(client, owner, ["group.deleted"], { private: true })
+      yield* Effect.promise(() => library.deleteGroup("club"))
+      const [{ data }] = yield* eventually(Effect.sync(hook.events), ({ length }) => length > 0)
+      assert.deepInclude(data, { id: group.id, external_id: "club" })
+      yield* eventually(sql`SELECT FROM app_groups WHERE external_id IS NOT NULL`, ({ length }) => length === 0)
+    }, Effect.scoped),
+    { settings: Receivers.settings }
+  ))

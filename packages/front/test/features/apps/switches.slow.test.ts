@@ -1,5 +1,6 @@
 /** Tests what makes an app's data dependable: its switches, and the shown time of a post. */
 import { assert, it } from "@effect/vitest"
+import * as LeaseStore from "@rookery/store/ids/LeaseStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"
@@ -85,6 +86,16 @@ it.live("with protect_fields, no token of a user writes custom fields, activity 
     assert.strictEqual(yield* statusOf(signed, "POST", statuses, { status: "Redraft", custom: run.custom }), 403)
     yield* turn({ protect_fields: false })
     assert.strictEqual(yield* statusOf(signed, "POST", statuses, { status: "Redraft", custom: run.custom }), 200)
+  })))
+
+it.live("only protect_fields waits for the end of an upgrade", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { app, owner, sql, statusOf, turn } = yield* setUp(client)
+    yield* (yield* LeaseStore.make).acquire({ first: 7, last: 7 }, "old runner/1", 60_000, 0)
+    yield* sql`UPDATE lease_levels SET level = 7`
+    yield* eventually(statusOf(owner, "PATCH", app.path, { protect_fields: true }), (status) => status === 503)
+    const others = { protect_fields: false, public_ids: true, user_groups: true }
+    assert.deepInclude(yield* turn(others), others)
   })))
 
 it.live("with public_ids, a signed token opens by the app's ids what its user may see", () =>

@@ -19,7 +19,7 @@ interface SavedAccount {
   readonly usernameKey: string
   readonly email: string | null
   readonly isGroup: boolean
-  /** The keys of `app_accounts`, as "APP HASH". */
+  /** The keys of `app_accounts`, or for a group of `app_groups`, as "APP HASH". */
   readonly appIds: ReadonlyArray<string>
   /** Of passkeys and single sign-on. */
   readonly handles: ReadonlyArray<string>
@@ -54,7 +54,7 @@ const takenOf = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, id: Accoun
         OR EXISTS (SELECT FROM former_usernames WHERE username_key = ${key})
         OR EXISTS (SELECT FROM retired_usernames WHERE key = ${key} AND account <> ${id}) THEN 'name'
       WHEN EXISTS (
-        SELECT FROM unnest(${texts(saved.appIds)}) one JOIN app_accounts a
+        SELECT FROM unnest(${texts(saved.appIds)}) one JOIN ${sql(saved.isGroup ? "app_groups" : "app_accounts")} a
           ON (a.app, a.id_hash) = (split_part(one, ' ', 1)::bigint, split_part(one, ' ', 2)) WHERE a.account IS NOT NULL
       ) THEN 'id in its app'
       WHEN EXISTS (SELECT FROM login_methods WHERE handle = ANY(${
@@ -69,7 +69,8 @@ const takenOf = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, id: Accoun
 const accountOf = Effect.fnUntraced(function*({ backup, present }: Databases, deleted: Deletions.DeletedAccount) {
   const [saved] = yield* backup<SavedAccount>`
     SELECT username, username_key AS "usernameKey", email, ${backup.literal(isGroup("a.id"))} AS "isGroup",
-      ARRAY(SELECT app || ' ' || id_hash FROM app_accounts WHERE account = a.id) AS "appIds",
+      ARRAY(SELECT app || ' ' || id_hash FROM app_accounts WHERE account = a.id
+        UNION ALL SELECT app || ' ' || id_hash FROM app_groups WHERE account = a.id) AS "appIds",
       ARRAY(SELECT handle FROM login_methods WHERE account = a.id AND handle IS NOT NULL) AS handles
     FROM accounts a WHERE id = ${deleted.id} AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = a.id)`
   const account: Account = saved === undefined

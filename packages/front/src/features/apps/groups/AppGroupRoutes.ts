@@ -187,11 +187,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         "",
         "write:accounts",
         Effect.fnUntraced(function*(request, app) {
-          yield* deps.groups.run(yield* existing(request, app), { _tag: "Delete" })
+          const { id } = yield* toChange(deps, yield* existing(request, app))
+          yield* deps.groups.run(id, { _tag: "Delete" })
           return Answer.json({})
         })
       ),
-      { summary: "Delete a group of the app with all its posts", fields: idField, answer: Output.empty }
+      { summary: "Delete a group of the app with all its posts", fields: idField, answer: Output.empty, errors }
     )
   ]
 }

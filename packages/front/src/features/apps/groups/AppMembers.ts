@@ -3,7 +3,7 @@
  * that has failed halfway is finished by its repetition.
  */
 import * as Apps from "@rookery/domain/apps/Apps"
-import type { GroupRole } from "@rookery/domain/groups/Groups"
+import * as Groups from "@rookery/domain/groups/Groups"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import type { App, AppStore } from "@rookery/store/apps/AppStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -24,7 +24,9 @@ export const reasons = ["unknown", "banned", "blocked", "suspended", "staff", "t
 type Reason = (typeof reasons)[number]
 
 /** Roles by the app's ids of people. `none` removes a member. */
-export type Wanted = ReadonlyMap<string, GroupRole | "none">
+export type Wanted = ReadonlyMap<string, Groups.GroupRole | "none">
+
+type Roles = ReadonlyMap<AccountId, Groups.GroupRole | "none">
 
 export type Skipped = ReadonlyArray<{ readonly external_id: string; readonly reason: Reason }>
 
@@ -57,7 +59,7 @@ const tooLarge = invalid(
 )
 const unfinished = unavailable("Not all members could be set yet. Repeat the request", 1)
 
-/** For what travels between datacenters. Waits for about three seconds at most. */
+/** Waits until a row has arrived from another datacenter. Fails with 503 after about three seconds. */
 const awaitArrival = (hasArrived: Effect.Effect<boolean, StoreError>): Result<void> =>
   Effect.flatMap(
     Effect.repeat(Waiting.until(hasArrived), { until: (has): boolean => has, times: 2 }),
@@ -109,20 +111,34 @@ export const make = Effect.fnUntraced(function*(deps: Needs): Effect.fn.Return<S
     return [...early, ...late]
   })
 
-  const remove = (group: AccountId, account: AccountId) =>
-    Effect.andThen(groups.run(group, { _tag: "Act", action: "remove", account }), propagation.relation(group, account))
+  /** Removes people and lowers roles. It needs no other datacenter, so that a silent one leaves nobody their rights. */
+  const takeAway = Effect.fnUntraced(function*(group: AccountId, roles: Roles) {
+    const people = (yield* apps.candidates(group, [...roles.keys()]))
+      .filter(({ hasArrived, obstacle }) => hasArrived && obstacle !== "unknown")
+    const leaving = people.flatMap(({ id }) => roles.get(id) === "none" ? [id] : [])
+    yield* Effect.forEach(leaving, (account) => groups.run(group, { _tag: "Act", action: "remove", account }), few)
+    for (const { id, obstacle, role: present } of people) {
+      const role = roles.get(id)!
+      if (present === null || role === "none" || Groups.isAtLeast(role, present)) continue
+      // Somebody who cannot act, such as a suspended owner, cannot become a moderator.
+      yield* groups.run(group, { _tag: "SetRole", account: id, role: obstacle === null ? role : "member" })
+    }
+    yield* Effect.forEach(leaving, (account) => propagation.relation(group, account), { concurrency: joiningAtOnce })
+  })
 
   return Effect.fnUntraced(function*(app, group, wanted, isWhole) {
-    const links = yield* AccountLinks.find(deps, app, [...wanted.keys()])
-    const roles = new Map([...links].flatMap(([name, id]) => id === null ? [] : [[id, wanted.get(name)!] as const]))
+    const rolesBy = (links: ReadonlyMap<string, AccountId | null>): Roles =>
+      new Map([...links].flatMap(([name, id]) => id === null ? [] : [[id, wanted.get(name)!] as const]))
+    // Read before the links, so that a link that arrives in between does not make a wanted member look unwanted.
     const present = isWhole ? yield* apps.ownMembers(app.id, group, comparedMax) : []
     if (present === undefined) return yield* Effect.fail(tooLarge)
+    const known = rolesBy(yield* apps.accountsOf(app.id, [...wanted.keys()]))
+    yield* takeAway(group, new Map([...present.map((id) => [id, "none"] as const), ...known]))
+
+    const links = yield* AccountLinks.find(deps, app, [...wanted.keys()])
+    const roles = rolesBy(links)
+    yield* takeAway(group, new Map([...roles].filter(([id]) => !known.has(id))))
     const staying = [...roles.keys()].filter((id) => roles.get(id) !== "none")
-
-    // Removals come first, so that a silent cell does not leave anybody access.
-    const leaving = new Set([...present, ...roles.keys()].filter((id) => (roles.get(id) ?? "none") === "none"))
-    yield* Effect.forEach(leaving, (account) => remove(group, account), few)
-
     const candidates = apps.candidates(group, staying)
     yield* awaitArrival(Effect.map(candidates, (all) => all.every(({ hasArrived }) => hasArrived)))
     const outside = (yield* candidates).filter(({ role }) => role === null)
@@ -133,7 +149,7 @@ export const make = Effect.fnUntraced(function*(deps: Needs): Effect.fn.Return<S
 
     const differing = (yield* candidates).filter(({ id, role }) => role !== roles.get(id) && !refusals.has(id))
     const appoint = (account: AccountId) =>
-      groups.run(group, { _tag: "SetRole", account, role: roles.get(account) as GroupRole })
+      groups.run(group, { _tag: "SetRole", account, role: roles.get(account) as Groups.GroupRole })
     const members = differing.flatMap(({ id, role }) => role === null ? [] : [id])
     for (const [id, reason] of yield* refusalsOf(members, appoint)) refusals.set(id, reason)
     deps.hydration.dropAccount(group)

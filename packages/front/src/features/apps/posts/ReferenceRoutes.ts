@@ -63,7 +63,7 @@ const byId = (
   })
 
 const ofAccount = byId((deps, app, id) => Effect.map(AccountLinks.find(deps, app, [id]), (links) => links.get(id)))
-const ofGroup = byId(({ apps }, app, id) => apps.groupOf(app.id, id))
+const ofGroup = byId(AccountLinks.findGroup)
 
 type Kind = readonly [Resolve, description: string]
 

@@ -6,6 +6,7 @@ const statements = [
   `SET LOCAL check_function_bodies = off`,
   `DROP TRIGGER IF EXISTS notify_of_log_entry ON moderation_log`,
   `DROP TRIGGER IF EXISTS marked_post_edited ON posts`,
+  `DROP TRIGGER IF EXISTS keep_app_ids ON webhook_deliveries`,
   `DROP TRIGGER IF EXISTS cached_notifications_unread ON markers`,
   `DROP TRIGGER IF EXISTS cached_notifications ON scheduled_posts`,
   `DROP TRIGGER IF EXISTS cached_notifications ON mutes`,
@@ -1228,6 +1229,19 @@ AS $function$
     FROM account_machines() a, (SELECT max(until) AS until FROM leased HAVING count(*) > 0) l
   ) used GROUP BY 1
 $function$`,
+  `CREATE OR REPLACE FUNCTION webhook_keep_app_ids()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  NEW.app_ids := nullif(jsonb_strip_nulls(
+    jsonb_build_object('post', (SELECT parts -> 'externalId' FROM posts WHERE id = NEW.object)) || coalesce((
+      SELECT jsonb_build_object('app', m.app::text, 'account', m.external_id)
+      FROM (SELECT app, external_id FROM app_accounts WHERE account = NEW.actor
+        UNION ALL SELECT app, external_id FROM app_groups WHERE account = NEW.object) m
+      JOIN webhooks h ON h.id = NEW.hook AND h.private), '{}')), '{}');
+  RETURN NEW;
+END $function$`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account', 'target')`,
@@ -1238,6 +1252,7 @@ $function$`,
   `CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_receiver_changed('account')`,
+  `CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text OR new.event = 'group.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids()`,
   `CREATE TRIGGER marked_post_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN ((new.parts -> 'commentOn'::text) IS NOT NULL OR (new.parts -> 'onlyMe'::text) IS NOT NULL) EXECUTE FUNCTION marked_post_edited()`,
   `CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_log_entry()`
 ]
