@@ -49,7 +49,7 @@ const layerPool = <E>(
 const prepareSchema = Effect.fnUntraced(function*({ isOurs }: Database.Database) {
   if (isOurs) yield* Effect.andThen(saveRows(yield* load), migrate)
   else yield* requireSchema
-  const sealed = yield* Seal.refusal
+  const sealed = Seal.refusalOf(yield* Seal.read)
   if (sealed !== undefined) return yield* new AdminError({ message: sealed })
 })
 

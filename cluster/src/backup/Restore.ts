@@ -35,6 +35,8 @@ export interface Checked {
   readonly header: BackupFile.Header
   /** The datacenter that made the backup. Undefined for a server without a topology. */
   readonly owner?: string | undefined
+  /** How many datacenters the backup knows. */
+  readonly datacenterCount?: number
   readonly hasAccounts?: boolean
 }
 
@@ -55,8 +57,9 @@ export const check = Effect.fnUntraced(function*(from: string | Source, onStep: 
   )
   const { header } = entries.find((entry) => entry.kind === "header")!
   yield* requireKnownSchema(path, header)
-  const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
-  return { path, source, header, owner, hasAccounts } satisfies Checked
+  const rows = entries.filter((entry) => entry.kind === "rows")
+  const owner = BackupOwner.nameIn(header.layout, rows)
+  return { path, source, header, owner, datacenterCount: BackupOwner.countIn(rows), hasAccounts } satisfies Checked
 })
 
 /** Fails if the settings lack an encryption key of the backup. With `withoutKey`, returns the missing ids instead. */

@@ -4,7 +4,6 @@
  */
 import * as Seal from "@rookery/datacenters/split/Seal"
 import * as Jobs from "@rookery/observe/Jobs"
-import * as SplitSettings from "@rookery/store/cluster/SplitSettings"
 import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
 import { sharedHolder } from "@rookery/store/ids/MachineRanges"
@@ -13,7 +12,18 @@ import { Data, Deferred, Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 
 /** The database is in use: by a cluster if this is a single process, or the other way round. */
-export class DatabaseInUse extends Data.TaggedError("DatabaseInUse")<{ readonly message: string }> {}
+export class DatabaseInUse extends Data.TaggedError("DatabaseInUse")<{
+  readonly message: string
+  /** A split has copied the database, or is about to. A write of this process may reach the wrong half. */
+  readonly isSplit?: boolean
+}> {}
+
+/** The `onLost` of a server. After a split it must not drain, since it would acknowledge further writes. */
+export const endProcess = ({ isSplit, message }: DatabaseInUse): Effect.Effect<void> =>
+  Effect.andThen(
+    Effect.logFatal(message),
+    Effect.sync(() => void process.kill(process.pid, isSplit ? "SIGKILL" : "SIGTERM"))
+  )
 
 /** Any number that no other advisory lock uses. */
 export const LOCK = 7_215_030_002n
@@ -44,19 +54,25 @@ const kinds = {
 
 const sessionId = "concat(pid, ' ', extract(epoch FROM backend_start))"
 
+interface Generation {
+  readonly settings: string
+  readonly lastSplit: string | undefined
+}
+
 /** Changes when a command has run that needs all servers to be stopped. Fails while a split has sealed the database. */
 const readGeneration = Effect.fnUntraced(function*(kind: keyof typeof kinds) {
   const sql = yield* SqlClient.SqlClient
-  if (kind === "split" || (yield* schemaOf) === undefined) return ""
-  const sealed = yield* Seal.refusal
-  if (sealed !== undefined) return yield* new DatabaseInUse({ message: sealed })
+  if (kind === "split" || (yield* schemaOf) === undefined) return { settings: "", lastSplit: undefined }
+  const seal = yield* Seal.read
+  const sealed = Seal.refusalOf(seal)
+  if (sealed !== undefined) return yield* new DatabaseInUse({ message: sealed, isSplit: true })
   const rows = yield* sql<{ value: string }>`
-    SELECT value FROM cluster_settings WHERE name IN (${shardCountSetting}, 'restoredAt', ${SplitSettings.names.state}) ORDER BY name`
-  return rows.map(({ value }) => value).join()
+    SELECT value FROM cluster_settings WHERE name IN (${shardCountSetting}, 'restoredAt') ORDER BY name`
+  return { settings: rows.map(({ value }) => value).join(), lastSplit: seal?.attempt }
 })
 
-const changedMeanwhile =
-  "the database was restored, was split or got other shards while this process could not reach it"
+const changedMeanwhile = "the database was restored or got other shards while this process could not reach it"
+const splitMeanwhile = "the cell was split while this process could not reach its database"
 
 /**
  * Fails if the database is in use. After a lost connection it takes the lock again. Calls `onLost` if another process
@@ -72,7 +88,7 @@ export const layer = (
     const { giveBack, refusal, take } = kinds[kind]
     const key = Secrets.keyringOf(sql).current
     const keyLock = key && `${KEY_LOCKS}, x'${key.id}'::int`
-    let earlier: { readonly session: unknown; readonly generation: string } | undefined
+    let earlier: { readonly session: unknown; readonly generation: Generation } | undefined
     /** Holds the lock until the connection is lost. */
     const hold = Effect.scoped(Effect.gen(function*() {
       const connection = yield* sql.reserve
@@ -87,15 +103,18 @@ export const layer = (
         yield* Effect.addFinalizer(() => Effect.ignore(run(`SELECT pg_advisory_unlock_shared(${keyLock})`)))
         yield* run(`SELECT 1 FROM pg_advisory_lock_shared(${keyLock})`)
       }
-      if ((yield* run(take)) !== true) return yield* new DatabaseInUse({ message: refusal })
-      const session = yield* run(`SELECT ${sessionId} FROM pg_stat_activity WHERE pid = pg_backend_pid()`)
-      const generation = yield* Effect.provideService(readGeneration(kind), sql.transactionService, [connection, 0])
-        .pipe(
-          Effect.timeout(ANSWER_LIMIT)
-        )
-      if (generation !== (earlier?.generation ?? generation)) {
-        return yield* new DatabaseInUse({ message: changedMeanwhile })
+      const isTaken = (yield* run(take)) === true
+      const generation = yield* readGeneration(kind).pipe(
+        Effect.provideService(sql.transactionService, [connection, 0]),
+        Effect.timeout(ANSWER_LIMIT)
+      )
+      const known = earlier?.generation ?? generation
+      if (generation.lastSplit !== known.lastSplit) {
+        return yield* new DatabaseInUse({ message: splitMeanwhile, isSplit: true })
       }
+      if (!isTaken) return yield* new DatabaseInUse({ message: refusal })
+      if (generation.settings !== known.settings) return yield* new DatabaseInUse({ message: changedMeanwhile })
+      const session = yield* run(`SELECT ${sessionId} FROM pg_stat_activity WHERE pid = pg_backend_pid()`)
       earlier = { session, generation }
       yield* Deferred.succeed(first, undefined)
       const look = Effect.tap(run("SELECT 1"), Jobs.progress)
@@ -105,13 +124,18 @@ export const layer = (
     const keep = hold.pipe(
       // Postgres may notice only after a moment that a killed predecessor is gone. Until then its lock remains.
       Effect.retry({
-        while: (error) => error._tag === "DatabaseInUse",
+        while: (error) => error._tag === "DatabaseInUse" && error.isSplit !== true,
         schedule: Schedule.spaced("250 millis"),
         times: 12
       }),
       Effect.catchTag(
         "DatabaseInUse",
-        (error) => Deferred.fail(first, error).pipe(Effect.andThen(onLost(error)), Effect.as(Jobs.after(Infinity)))
+        (error) =>
+          Deferred.fail(first, error).pipe(
+            // A process that has not begun to serve ends by that failure.
+            Effect.flatMap((wasFirst) => wasFirst && error.isSplit === true ? Effect.void : onLost(error)),
+            Effect.as(Jobs.after(Infinity))
+          )
       )
     )
     yield* Jobs.start({ name: "database-lock", everyMillis: 250, isQuiet: true }, keep)

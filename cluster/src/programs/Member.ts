@@ -52,13 +52,11 @@ const layerInfrastructure = (
   holdsShards: boolean,
   registered: Latch.Latch
 ) => {
-  const end = (error: Error) =>
-    Effect.andThen(Effect.logFatal(error.message), Effect.sync(() => process.kill(process.pid, "SIGTERM")))
   const agrees = Layer.effectDiscard(
     Effect.andThen(checkSharedSettings(derive.clusterWideSettings(configuration)), Keys.requireAll)
   )
   const database = Layer.provideMerge(
-    Layer.provideMerge(agrees, DatabaseLock.layer("member", end)),
+    Layer.provideMerge(agrees, DatabaseLock.layer("member", DatabaseLock.endProcess)),
     Storage.layerPostgres(storage)
   )
   const sockets = ClusterSockets.layer(

@@ -66,13 +66,11 @@ const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: strin
     natsUrl,
     snapshotFile
   }
-  const end = (error: Error) =>
-    Effect.andThen(Effect.logFatal(error.message), Effect.sync(() => process.kill(process.pid, "SIGTERM")))
   // Under the lock, no split can change the owners. A rehearsal runs the copy of a cell without its topology.
   const ownIds = variant && !configuration.links ? Effect.void : OtherDatacenters.requireOwnIds(configuration)
   // No other process must agree, so not even the first secrets are stored in plain text.
   const database = Layer.effectDiscard(Effect.all([ownIds, Keys.requireAll, Keys.activateIfAgreed])).pipe(
-    Layer.provideMerge(DatabaseLock.layer("alone", end)),
+    Layer.provideMerge(DatabaseLock.layer("alone", DatabaseLock.endProcess)),
     Layer.provideMerge(Storage.layerPostgres(storage))
   )
   const localCalls = LocalCalls.layer({

@@ -1,7 +1,8 @@
 import { assert, it } from "@effect/vitest"
+import * as Seal from "@rookery/datacenters/split/Seal"
 import * as Client from "@rookery/store/db/Client"
 import * as TestCluster from "@rookery/testkit/TestCluster"
-import { Effect, Fiber, Layer, Redacted, Schedule } from "effect"
+import { Deferred, Effect, Fiber, Layer, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import { whileStopped } from "../../src/backup/Restore.ts"
@@ -27,3 +28,20 @@ it.live("a command is refused although a running member has not yet taken its lo
       assert.include(yield* Fiber.join(running), "Rookery runs on this database")
     }).pipe(Effect.scoped, Effect.provide(Client.layer({ url, maxConnections: 2, applicationName: "member" })))
   }))
+
+it.live.each(["final", "open"])(
+  "a member that has lost its session learns of a split that is %s",
+  (step) =>
+    Effect.gen(function*() {
+      const url = Redacted.make(yield* TestCluster.database(inject("postgresUrl")))
+      yield* Effect.gen(function*() {
+        const [sql, lost] = [yield* SqlClient.SqlClient, yield* Deferred.make()]
+        yield* Layer.build(DatabaseLock.layer("member", (error) => Deferred.succeed(lost, error)))
+        yield* Seal.write({ attempt: "1", from: "a", to: "b", step, plan: null })
+        yield* sql`SELECT pg_terminate_backend(pid) FROM pg_locks
+        WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`
+        assert.isTrue((yield* Deferred.await(lost)).isSplit)
+      }).pipe(Effect.scoped, Effect.provide(Client.layer({ url, maxConnections: 2, applicationName: "member" })))
+    }),
+  60_000
+)

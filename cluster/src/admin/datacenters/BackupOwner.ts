@@ -15,6 +15,20 @@ export const nameIn = (layout: Layout, batches: ReadonlyArray<Rows>): string | u
   return rows.find((row) => row[columns.indexOf("own")]!.startsWith("t"))?.[columns.indexOf("name")]
 }
 
+/** How many datacenters a backup knows, from its rows of `table`. */
+export const countIn = (batches: ReadonlyArray<Rows>): number =>
+  batches.flatMap(({ json }) => JSON.parse(json) as Array<unknown>).length
+
+/** Fails if this cell was split after the backup. No server would start on the restored database. */
+export const requireAfterSplits = (known: number, { datacenter, datacenters }: Configuration) => {
+  const half = datacenters.slice(known).find(({ splitFrom }) => splitFrom?.name === datacenter)
+  return half === undefined ? Effect.void : Effect.fail(
+    new AdminError({
+      message: `this backup is from before ${half.name} was split from ${datacenter}: choose a later one`
+    })
+  )
+}
+
 /** By the settings, or by the header of a scheduled backup. */
 export const isOneOfSeveral = (cell: { readonly datacenters: ReadonlyArray<unknown> } | undefined): boolean =>
   cell !== undefined && cell.datacenters.length > 1

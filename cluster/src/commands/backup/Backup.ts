@@ -136,6 +136,7 @@ const restoreChecked = Effect.fnUntraced(
       })
     }
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
+    yield* BackupOwner.requireAfterSplits(checked.datacenterCount ?? 0, yield* load)
     const missing = yield* Restore.requireKeys(checked, withoutKey)
     yield* Effect.gen(function*() {
       yield* BackupOwner.requireDatabase(checked.owner)

@@ -44,7 +44,7 @@ const attempt = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, datacenter
     return yield* new SqlError.SqlError({ reason: new SqlError.UnknownError({ cause: problem, message: problem }) })
   }
   const enable = sql`SELECT gossip_enable(${texts(datacenters.names)}, ${MachineNumbers.argumentsOf(sql, datacenters)})`
-  yield* Switch.around(sql, datacenters, enable)
+  yield* Switch.enableWithSplits(sql, datacenters, enable)
 })
 
 export const enableOn = (sql: SqlClient.SqlClient, datacenters: Datacenters): Stored<void> =>

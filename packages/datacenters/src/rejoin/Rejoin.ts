@@ -57,7 +57,7 @@ export const check = Effect.fnUntraced(
     }
     const schedule = Schedule.spaced("250 millis").pipe(Schedule.upTo({ duration: waitMillis }))
     for (const other of others) {
-      yield* ask(context, other, RejoinRequests.ready, {}).pipe(
+      const { halves = [] } = yield* ask(context, other, RejoinRequests.ready, {}).pipe(
         Effect.retry({ schedule }),
         Effect.mapError(({ datacenter, reason }) =>
           new Refused({
@@ -66,6 +66,13 @@ export const check = Effect.fnUntraced(
           })
         )
       )
+      // A backup may bring its old topology along. Two cells would then own the same accounts.
+      const unknown = halves.find((name) => !context.datacenters.names.includes(name))
+      if (unknown !== undefined) {
+        return yield* new Refused({
+          message: `the backup is from before ${unknown} was split from this cell: restore a later one`
+        })
+      }
     }
   }
 )

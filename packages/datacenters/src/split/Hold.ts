@@ -61,7 +61,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         Effect.andThen(holder),
         Effect.map((found) => found === holderOf(from, to))
       ),
-    /** Whether no change can be on its way to the stream. A row stays in the outbox until the stream has it. */
+    /**
+     * Whether no change can be on its way to the stream: the shipper has seen the hold, or no process runs, or the outbox is
+     * empty. A row stays there until the stream has it.
+     */
     isPaused: Effect.map(
       sql`
         SELECT FROM cluster_settings WHERE name = ${holdSetting} AND (value = 'paused' OR NOT EXISTS (SELECT FROM gossip_outbox)

@@ -56,9 +56,9 @@ export const remove = (seal: Seal) =>
       (rows) => rows.length > 0
     ))
 
-/** Why nothing else may use the database now. Undefined if it is not sealed. */
-export const refusal = Effect.map(read, (seal) =>
+/** Why nothing else may use a database with this record. Undefined if it is not sealed. */
+export const refusalOf = (seal: Seal | undefined): string | undefined =>
   seal === undefined || seal.step === "open"
     ? undefined
     : `this database is sealed, since ${seal.from} is being split. If "rookery datacenters split ${seal.to}" no longer runs, ` +
-      `repeat it with the settings of ${seal.from}${seal.step === "decided" ? "" : ", or add --cancel"}`)
+      `repeat it with the settings of ${seal.from}${seal.step === "decided" ? "" : ", or add --cancel"}`

@@ -28,7 +28,7 @@ type Steps = Record<SplitRequests.Step, (from: string, to: string) => Obstacles>
 
 const when = (isFound: boolean, obstacle: string): ReadonlyArray<string> => isFound ? [obstacle] : []
 
-/** Also for a server that is alone, which has no other step. */
+/** Has an obstacle if a process of the previous release runs. A server that is alone checks only this. */
 export const oldProcesses = Effect.map(
   Effect.flatMap(FeatureLevelStore.make, (levels) => levels.read),
   ({ here }) => when(!FeatureLevels.has(here, "splits"), `still runs processes of ${FeatureLevels.releaseOf(here)}`)
@@ -60,9 +60,9 @@ export const make = Effect.fnUntraced(function*(linked: Linked) {
     ]
   })
 
-  /** Changes that wait for restrictions are still messages, and name the old owners. */
-  const undelivered = Effect.fnUntraced(function*(from: string, to: string) {
-    if ((yield* hold.holder) !== Hold.holderOf(from, to)) return ["does not hold its changes back"]
+  /** Begins the hold, and finds what is undelivered. Changes that wait for restrictions count, since they name the old owners. */
+  const holdAll = Effect.fnUntraced(function*(from: string, to: string) {
+    if (!(yield* hold.begin(from, to))) return ["takes part in another split"]
     if (!(yield* hold.isPaused)) return ["is still sending changes"]
     const { datacenters: { names }, links } = linked
     const readers = links.datacenters.filter((name) => name !== to)
@@ -82,9 +82,9 @@ export const make = Effect.fnUntraced(function*(linked: Linked) {
         onFailure: (reason) => [`cannot link to ${to}: ${reason}`],
         onSuccess: () => []
       }),
-    hold: (from, to) => Effect.andThen(hold.begin(from, to), undelivered(from, to)),
-    // The new cell reads each stream from its start, and has all of that already.
-    purge: (from, to) => Effect.tap(undelivered(from, to), ({ length }) => length === 0 ? linked.purge : Effect.void),
+    hold: holdAll,
+    // The new cell reads each stream from its start, and would apply the changes of three days a second time.
+    purge: (from, to) => Effect.tap(holdAll(from, to), ({ length }) => length === 0 ? linked.purge : Effect.void),
     switch: Effect.fnUntraced(function*(from, to) {
       if (yield* exists(sql`SELECT FROM gossip_datacenters WHERE name = ${to}`)) return yield* withoutTopology
       yield* hold.begin(from, to)

@@ -31,7 +31,7 @@ export const problemOf = Effect.fnUntraced(
   }
 )
 
-/** The new cell has all that the old one had sent, so this datacenter goes on from the same places. */
+/** The new cell has all that the old one had sent, so this datacenter copies its cursors and backfills for it. */
 const inherit = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { from, to }: Split) {
   yield* sql`
     UPDATE gossip_datacenters b SET gets_all_counts = a.gets_all_counts FROM gossip_datacenters a
@@ -53,7 +53,7 @@ const inherit = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { from, to
 })
 
 /** Wraps `enable`, which saves the topology, within its transaction. */
-export const around = Effect.fnUntraced(
+export const enableWithSplits = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, { splits = [] }: Datacenters, enable: Sql<unknown>) {
     const known = yield* knownCount(sql)
     yield* enable

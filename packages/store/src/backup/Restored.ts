@@ -59,7 +59,7 @@ export const markRestored = Effect.gen(function*() {
   yield* sql`UPDATE readers SET follow_version = greatest(follow_version + 1, (SELECT ${sql.literal(aboveAllNumbers)}))`
   yield* sql`
     INSERT INTO cluster_settings (name, value) SELECT ${mustRejoinSetting}, 'true' FROM gossip_datacenters WHERE NOT own ON CONFLICT DO NOTHING`
-  // The split that was under way during the backup has ended, and nothing else would let gossip go on.
+  // A hold from the time of the backup would never end. A split that is still under way holds again before it decides.
   yield* sql`DELETE FROM cluster_settings WHERE name IN (${SplitSettings.names.hold}, ${SplitSettings.names.holder})`
   yield* Moments.record(sql, "restoredAt")
   yield* Moments.record(sql, "timelinesRebuiltAt")

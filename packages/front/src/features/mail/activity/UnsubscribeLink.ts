@@ -30,6 +30,11 @@ export const make = (needs: Needs, account: bigint, list: List): Effect.Effect<s
     return `${publicUrl}${path}?account=${account}&list=${list}&key=${secretPrefix}${signature}`
   })
 
+const withoutPrefix = (key: string): string => key.replace(/^\d{1,2}\./, "")
+
 /** Compares digests, so that its time says nothing about the key. */
 export const isValid = (needs: Needs, account: bigint, list: List, key: string): Effect.Effect<boolean, StoreError> =>
-  Effect.map(signaturesOf(needs, account, list), (all) => all.map(Secrets.digest).includes(Secrets.digest(key.replace(/^\d{1,2}\./, ""))))
+  Effect.map(
+    signaturesOf(needs, account, list),
+    (all) => all.map(Secrets.digest).includes(Secrets.digest(withoutPrefix(key)))
+  )
