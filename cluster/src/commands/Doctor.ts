@@ -4,9 +4,7 @@ import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { isatty } from "node:tty"
 import { AdminError } from "../admin/AdminError.ts"
-
-/** Programs end with 0 when they are stopped. A script would take that for a passed check. */
-const exitAsInterrupted = Effect.sync(() => void process.once("exit", () => process.exitCode = 130))
+import { exitAsInterrupted } from "../programs/Main.ts"
 
 const run = Effect.gen(function*() {
   // It loads the clients of all servers, which the help does not need.

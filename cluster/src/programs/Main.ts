@@ -24,6 +24,9 @@ export const run = <E>(program: Effect.Effect<unknown, E>): void => {
   })
 }
 
+/** For a command whose exit code 0 tells a script that it has run to its end. Run this when it is interrupted. */
+export const exitAsInterrupted = Effect.sync(() => void process.once("exit", () => process.exitCode = 130))
+
 const report = (exit: Exit.Exit<unknown, unknown>): number => {
   if (Exit.isSuccess(exit) || Cause.hasInterruptsOnly(exit.cause)) return 0
   const error = Cause.squash(exit.cause)

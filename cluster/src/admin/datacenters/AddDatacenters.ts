@@ -135,7 +135,6 @@ const natsLinksOf = Effect.fnUntraced(
       leafRemotes: Object.fromEntries(
         all.filter((one) => one.name !== name).map((one) => [one.name, hostsOf(one.nats!.leafUrl).join(",")])
       ),
-      busUser: { user: "bus", password: secret() },
       ...tls === undefined ? {} : { tls }
     }
     return links
@@ -170,10 +169,8 @@ export const runsNats = (folder: string, name: string): boolean =>
   textOf(resolve(folder, name, "nats.conf"))?.startsWith(runByStart) === true
 
 /** Such a server is not the bus, and listens only at the address that the others use. */
-const forStart = (links: ServerConfiguration.NatsLinks): string => {
-  const { busUser: _, ...rest } = links
-  return runByStart + ServerConfiguration.make({ ...rest, leafListen: links.leafAdvertise }, ".")
-}
+const forStart = (links: ServerConfiguration.NatsLinks): string =>
+  runByStart + ServerConfiguration.make({ ...links, leafListen: links.leafAdvertise }, ".")
 
 interface Layout extends Pick<Wanted, "folder" | "tls"> {
   readonly runsNats: (name: string) => boolean
@@ -188,13 +185,14 @@ export const filesOf = Effect.fnUntraced(function*(wanted: Layout, known: Datace
   for (const [i, { name }] of all.entries()) {
     const file = inFolder(name, "links.json")
     // A datacenter that was alone has no credentials yet. A split writes those of its new cell before the topology.
-    const kept = existsSync(file) || (i < known.length && known.length > 1)
+    const { tls: keptTls, ...users }: Partial<Credentials> = existsSync(file) || (i < known.length && known.length > 1)
       ? yield* LinkCredentials.read(file, known.map((one) => one.name).filter((other) => other !== name)).pipe(
         Effect.mapError((reason) => refuse(`${file} must be the LINK_CREDENTIALS of ${name}: ${reason}`))
       )
-      : wanted.tls === undefined
-      ? {}
-      : { tls: tlsIn(wanted.tls) }
+      : {}
+    const isKept = i < known.length && users.own !== undefined
+    const tls = isKept ? keptTls : wanted.tls === undefined ? undefined : tlsIn(wanted.tls)
+    const kept = { ...users, ...tls && { tls } }
     credentials.set(name, credentialsOf(name, all, kept))
   }
 
@@ -211,10 +209,14 @@ export const filesOf = Effect.fnUntraced(function*(wanted: Layout, known: Datace
       continue
     }
     for (const [file, text] of Object.entries(ServerConfiguration.parts(links))) files.set(inFolder(name, file), text)
-    // From now on this file is the operator's.
-    if (!existsSync(natsFile) || (i >= known.length && runsNats(wanted.folder, name))) {
+    // Once the topology has the datacenter, this file is the operator's. Until then, only the password of its bus stays.
+    if (i >= known.length || !existsSync(natsFile)) {
       const port = `port: ${portOf(hostsOf(nats!.url)[0]!, 4_222)}\n`
-      files.set(natsFile, port + ServerConfiguration.make(links, "/var/lib/nats", true))
+      const [, password = secret()] = /user: "bus", password: "(\w+)"/.exec(textOf(natsFile) ?? "") ?? []
+      files.set(
+        natsFile,
+        port + ServerConfiguration.make({ ...links, busUser: { user: "bus", password } }, "/var/lib/nats", true)
+      )
     }
   }
   return files.set(inFolder("topology.json"), topology)

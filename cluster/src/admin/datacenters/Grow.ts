@@ -215,11 +215,13 @@ export const write = Effect.fnUntraced(
         const dataDir = isFirst ? firstDataDir : isNew || runsNats ? own : undefined
         const cell = { entry, folder: own, dataDir, runsNats }
         if (dataDir === undefined) return { ...cell, settings: {}, needsRestart: hasMoved }
+        const derived = settingsOf(cell, join(isNew && !runsNats ? own : folder, "topology.json"), all)
         const settings = {
           ...!CellFolder.isCell(dataDir) && { PUBLIC_URL: publicUrl },
           ...!CellFolder.isCell(dataDir) && !isFirst && backupSettingsOf(configuration),
-          ...isNew && more,
-          ...settingsOf(cell, join(isNew && !runsNats ? own : folder, "topology.json"), all),
+          ...derived,
+          ...isNew &&
+            { ...more, TRUSTED_PROXIES: [more["TRUSTED_PROXIES"] ?? [], derived.TRUSTED_PROXIES].flat().join() },
           ...(runsNats || !isFirst) && CellAddresses.listening(entry)
         }
         const text = yield* CellFolder.changed(dataDir, settings)

@@ -1,0 +1,43 @@
+/** Leads all datacenters through the steps of a split (`split/Steps.ts` in `datacenters`). */
+import type { Configuration } from "@rookery/config/Load"
+import { ask } from "@rookery/datacenters/links/DatacenterCalls"
+import * as SplitRequests from "@rookery/datacenters/messages/requests/SplitRequests"
+import * as Steps from "@rookery/datacenters/split/Steps"
+import * as Topology from "@rookery/datacenters/Topology"
+import { Effect } from "effect"
+import * as TopologyWatch from "../../../dependencies/TopologyWatch.ts"
+import * as OtherDatacenters from "../OtherDatacenters.ts"
+
+/** Short, since a step is repeated, and another process may answer then. */
+const askMillis = 5_000
+
+/**
+ * Opens the links until the scope closes. Returns the function that runs a step once in every datacenter but the new cell
+ * `to`, and returns the obstacles. It needs the database of the cell that is split.
+ */
+export const open = Effect.fnUntraced(function*(configuration: Configuration, to: string) {
+  const { datacenter: from, datacenters } = configuration
+  const isAlone = datacenters.every(({ name }) => name === from || name === to)
+  const linked = isAlone ? undefined : TopologyWatch.forSplit(configuration, yield* OtherDatacenters.requireLinks)
+  const about = (name: string) => (obstacles: ReadonlyArray<string>) => obstacles.map((one) => `${name} ${one}`)
+  return Effect.fnUntraced(function*(step: SplitRequests.Step) {
+    if (linked === undefined) return step === "check" ? about("this server")(yield* Steps.oldProcesses) : []
+    const others = Topology.others(linked).filter((other) => Topology.nameOf(linked, other) !== to)
+    const theirs = Effect.forEach(
+      others,
+      (other) =>
+        ask(linked, other, SplitRequests.step, { step, to }, askMillis).pipe(
+          Effect.match({
+            onFailure: ({ reason }) => [`does not answer, or runs an earlier release (${reason})`],
+            onSuccess: ({ obstacles }) => obstacles
+          }),
+          Effect.map(about(Topology.nameOf(linked, other)))
+        ),
+      { concurrency: "unbounded" }
+    )
+    const own = about(from)(yield* (yield* Steps.make(linked))[step](from, to))
+    return [...own, ...(yield* theirs).flat()]
+  })
+})
+
+export type Parties = Effect.Success<ReturnType<typeof open>>
