@@ -15,10 +15,12 @@ import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
 import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
+import * as SplitReport from "../admin/datacenters/split/Report.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as TopologyReport from "../admin/TopologyReport.ts"
 import * as Derive from "../programs/Derive.ts"
+import * as Main from "../programs/Main.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 
 const number = (value: number): string => value.toLocaleString("en-US")
@@ -36,6 +38,7 @@ const show = Effect.gen(function*() {
       cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`
     }`,
     ...(yield* TopologyReport.describe),
+    ...(yield* SplitReport.describe),
     ...LevelReport.describe(yield* LevelReport.read)
   ].join("\n"))
 })
@@ -191,36 +194,75 @@ const add = Command.make(
   })
 ).pipe(Command.withDescription("Add cells or datacenters: write the topology, credentials and NATS configuration"))
 
+/** Where a new cell runs. */
+const addressFlags = {
+  port: Flag.Int("port").pipe(
+    Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: 65_535 }))),
+    Flag.optional,
+    Flag.map(Option.getOrUndefined),
+    Flag.withDescription("for a cell on this machine: its PORT; a free one by default")
+  ),
+  nats: optionalText("nats", "for a cell elsewhere: URL of its NATS server, for its own processes"),
+  leaf: optionalText("leaf", "URL of that server, for the others. With {name} in all URLs, they also describe a"),
+  fronts: text("fronts", "URL of its fronts, for those of the others; may be repeated").pipe(Flag.atLeast(0)),
+  media: optionalText("media", "its MEDIA_BASE_URL"),
+  tls: optionalText("tls", "the folder on its machines with ca.pem, cert.pem and key.pem for NATS"),
+  here: optionalText("here", "the IP address at which other machines reach the cells on this one")
+}
+
+const newCell = Argument.String("name").pipe(
+  Argument.withDescription("the new cell. A server that was alone becomes a")
+)
+
+const wantedOf = (
+  name: string,
+  { fronts, here, leaf, media, nats, port, tls }: Command.Command.Config.Infer<typeof addressFlags>
+): Effect.Effect<Grow.Wanted, AdminError> => {
+  const isElsewhere = nats !== undefined && leaf !== undefined && fronts.length > 0
+  return (isElsewhere ? port !== undefined : (nats ?? leaf ?? fronts[0] ?? media) !== undefined)
+    ? Effect.fail(new AdminError({ message: "a cell elsewhere needs --nats, --leaf and --fronts, and no --port" }))
+    : Effect.succeed({ name, port, here, tls, elsewhere: isElsewhere ? { nats, leaf, fronts, media } : undefined })
+}
+
 const grow = Command.make(
   "grow",
-  {
-    name: Argument.String("name").pipe(Argument.withDescription("the new cell. A server that was alone becomes a")),
-    port: Flag.Int("port").pipe(
-      Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: 65_535 }))),
-      Flag.optional,
-      Flag.map(Option.getOrUndefined),
-      Flag.withDescription("for a cell on this machine: its PORT; a free one by default")
-    ),
-    nats: optionalText("nats", "for a cell elsewhere: URL of its NATS server, for its own processes"),
-    leaf: optionalText("leaf", "URL of that server, for the others. With {name} in all URLs, they also describe a"),
-    fronts: text("fronts", "URL of its fronts, for those of the others; may be repeated").pipe(Flag.atLeast(0)),
-    media: optionalText("media", "its MEDIA_BASE_URL"),
-    tls: optionalText("tls", "the folder on its machines with ca.pem, cert.pem and key.pem for NATS"),
-    here: optionalText("here", "the IP address at which other machines reach the cells on this one")
-  },
-  Effect.fnUntraced(function*({ fronts, leaf, media, nats, ...wanted }) {
-    const isElsewhere = nats !== undefined && leaf !== undefined && fronts.length > 0
-    if (isElsewhere ? wanted.port !== undefined : (nats ?? leaf ?? fronts[0] ?? media) !== undefined) {
-      return yield* new AdminError({ message: "a cell elsewhere needs --nats, --leaf and --fronts, and no --port" })
-    }
-    const grown = yield* Grow.grow({ ...wanted, elsewhere: isElsewhere ? { nats, leaf, fronts, media } : undefined })
-    yield* Console.log(yield* GrowthSteps.describe(grown, wanted.name))
+  { name: newCell, ...addressFlags },
+  Effect.fnUntraced(function*({ name, ...addresses }) {
+    const grown = yield* Grow.grow(yield* wantedOf(name, addresses))
+    yield* Console.log(yield* GrowthSteps.describe(grown, name))
   })
-).pipe(Command.withDescription("Add a cell, also to a server that is alone, and say what to start and restart"))
+).pipe(Command.withDescription("Add an empty cell, also to a server that is alone, and say what to start and restart"))
+
+const toggle = (name: string, description: string) =>
+  Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
+
+const split = Command.make(
+  "split",
+  {
+    name: newCell,
+    database: optionalText(
+      "database",
+      "URL of a standby of this cell, or of a new database on its server. Not for an embedded Postgres"
+    ),
+    plan: toggle("plan", "only check, and show what each half would get"),
+    cancel: toggle("cancel", "end a split that is not decided yet"),
+    ...addressFlags
+  },
+  Effect.fnUntraced(function*({ cancel, database, name, plan, ...addresses }) {
+    if (cancel && plan) return yield* new AdminError({ message: "give --plan or --cancel, not both" })
+    const Split = yield* Effect.promise(() => import("../admin/datacenters/split/Split.ts"))
+    const wanted = { ...yield* wantedOf(name, addresses), database }
+    yield* cancel
+      ? Split.cancel(name, Console.log)
+      : plan
+      ? Split.plan(wanted, Console.log)
+      : Split.split(wanted, Console.log)
+  }, (effect) => Effect.onInterrupt(AdminLayer.withLogs(effect), () => Main.exitAsInterrupted))
+).pipe(Command.withDescription("Give half of this cell's accounts to a new cell. Safe to repeat after an interruption"))
 
 export const command = Command.make("datacenters").pipe(
   Command.withDescription(
     "Inspect the links between datacenters, manage cells, bring back a lost one, or move an account"
   ),
-  Command.withSubcommands([status, rejoinCommand, move, grow, add, ...cellCommands])
+  Command.withSubcommands([status, rejoinCommand, move, split, grow, add, ...cellCommands])
 )
