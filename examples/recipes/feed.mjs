@@ -1,15 +1,18 @@
-/** The feed in the browser. It talks to Rookery directly, with tokens from the site's server. */
+/** The site in the browser. It talks to Rookery directly, with tokens from the site's server. */
 import { createClient } from "@rookery/client"
-/** @import { Notification, Status } from "@rookery/client" */
+/** @import { ListState, LiveList, LiveNotification, Status } from "@rookery/client" */
 
 const address = new URLSearchParams(location.search)
 /** On a recipe's page, `recipe` is the site's id of it. That is also the name of its feed of tips. */
-const [user, recipe] = [address.get("user") ?? "17", address.get("recipe")]
-const { name, url } = await (await fetch(`/session?user=${user}`)).json()
+const [user, recipe, postId] = [address.get("user") ?? "17", address.get("recipe"), address.get("post")]
+const { clubId, name, url } = await (await fetch(`/session?user=${user}`)).json()
 const rookery = createClient({ url, token: () => fetch(`/token?user=${user}`) })
 
 /** @param {string} selector @param {ParentNode} parent */
 const find = (selector, parent = document) => /** @type {HTMLElement} */ (parent.querySelector(selector))
+
+/** @param {Record<string, string>} page */
+const linkTo = (page) => `?${new URLSearchParams({ user, ...page })}`
 
 /** @param {Error | undefined} error */
 const showError = (error) => find("[role=alert]").textContent = error?.message ?? ""
@@ -23,49 +26,75 @@ const cardOf = (entry) => {
   // Rookery escapes `content`. Names and custom fields are as users sent them, so they must stay text.
   find("h2", card).innerHTML = post.content
   const day = new Date(post.created_at).toLocaleDateString("en", { dateStyle: "medium" })
-  const about = post.feeds ? "a tip" : `${Number(post.custom?.minutes)} minutes`
+  const kind = post.in_reply_to_id ? "a comment" : post.group ? "in the club" : post.feeds && "a tip"
+  const about = kind ?? `${Number(post.custom?.minutes)} minutes`
   find("small", card).textContent = `${post.account.display_name} · ${day} · ${about}`
   for (const { description, preview_url: src } of post.media_attachments) {
     card.prepend(Object.assign(new Image(), { src, alt: description ?? "" }))
   }
-  const page = new URLSearchParams({ user, recipe: post.feeds?.[0] ?? post.external_id ?? "" })
-  find("a", card).setAttribute("href", `?${page}`)
+  const feed = post.feeds?.[0] ?? post.external_id
+  Object.assign(find(".tips", card), { href: linkTo({ recipe: feed ?? "" }), hidden: !feed })
+  const textContent = `Comments · ${post.replies_count}`
+  Object.assign(find(".comments", card), { href: linkTo({ post: post.id }), textContent })
   find("button", card).textContent = `${post.favourited ? "Liked" : "Like"} · ${post.favourites_count}`
-  // The timeline takes the liked post from the response.
+  // Every live list of the client shows the result of a write by itself.
   find("button", card).onclick = () => rookery.post("/api/v1/statuses/{id}/favourite", { path: { id: post.id } })
   return card
 }
 
-/** @param {Notification} notification */
-const notify = ({ app_message: message, id }) => {
-  if (message === undefined || document.getElementById(`n${id}`) !== null) return
-  find("ul").prepend(Object.assign(document.createElement("li"), { id: `n${id}`, textContent: message.text }))
+/** @template View @param {LiveList<View>} list @param {(snapshot: View & ListState) => ReadonlyArray<Status>} postsOf */
+const show = (list, postsOf) => {
+  list.subscribe((snapshot) => {
+    find("main").replaceChildren(...postsOf(snapshot).map(cardOf))
+    find("#more").hidden = !snapshot.hasMore
+    showError(snapshot.error)
+  })
+  find("#more").onclick = list.loadMore
 }
 
-const timeline = recipe ? rookery.liveFeed(recipe) : rookery.liveHome({ onNotification: notify })
-timeline.subscribe(({ error, hasMore, posts }) => {
-  find("main").replaceChildren(...posts.map(cardOf))
-  find("#more").hidden = !hasMore
-  showError(error)
-})
-find("#more").onclick = timeline.loadMore
-
-const form = /** @type {HTMLFormElement} */ (find(recipe ? "#tip" : "#dish"))
-form.hidden = false
-form.addEventListener("submit", async (event) => {
-  event.preventDefault()
-  if (recipe) await rookery.publish({ status: form.tip.value, feeds: [recipe] })
-  else {
-    // A real site saves the recipe first, and uses its id. Sending that again would not post twice.
-    const [custom, external_id] = [{ minutes: form.minutes.valueAsNumber }, `recipe/${Date.now()}`]
-    await rookery.publish({ status: form.dish.value, files: form.photo.files, custom, external_id })
+/** @param {string} title @param {string} selector @param {(form: HTMLFormElement) => Promise<unknown>} send */
+const offer = (title, selector, send) => {
+  find("h1").textContent = title
+  const form = /** @type {HTMLFormElement} */ (find(selector))
+  form.hidden = false
+  form.onsubmit = async (event) => {
+    event.preventDefault()
+    await send(form)
+    form.reset()
   }
-  form.reset()
+}
+
+/** @param {LiveNotification} entry */
+const lineOf = ({ accounts, app_message, notifications_count: count, status, type }) => {
+  const who = `${accounts[0]?.display_name}${type === "favourite" && count > 1 ? ` and ${count - 1} more` : ""}`
+  const did = type === "favourite" ? "liked your post" : type === "mention" ? "wrote to you" : `sent a ${type}`
+  const link = Object.assign(document.createElement("a"), { textContent: app_message?.text ?? `${who} ${did}` })
+  if (status) link.href = linkTo({ post: status.in_reply_to_id ?? status.id })
+  return link
+}
+
+const bell = rookery.liveNotifications()
+bell.subscribe(({ notifications, unreadCount }) => {
+  find("summary").textContent = `Bell · ${unreadCount}`
+  find("#bell").replaceChildren(...notifications.map(lineOf))
 })
+find("summary").onclick = bell.markRead
+find("#home").setAttribute("href", linkTo({}))
+find("#club").setAttribute("href", linkTo({ club: "" }))
 
-find("h1").textContent = recipe ? `Tips for ${recipe}` : `What ${name}'s friends cook`
-
-if (recipe) {
+if (postId) {
+  show(rookery.liveThread(postId), ({ post, replies }) => post ? [post, ...replies] : [])
+  offer("Comments", "#write", (form) => rookery.publish({ status: form.text.value, in_reply_to_id: postId }))
+} else if (address.has("club")) {
+  const club = rookery.liveGroup(clubId, { query: { exclude_replies: true } })
+  show(club, ({ posts }) => posts)
+  offer("The soup club", "#write", (form) => rookery.publish({ status: form.text.value, group_id: clubId }))
+  // Rookery refuses the list to somebody who is no member. The site's server decides who is one.
+  club.subscribe(({ state }) => find("#join").hidden = state !== "failed")
+  find("#join").onclick = () => fetch(`/join?user=${user}`, { method: "POST" }).then(club.reload)
+} else if (recipe) {
+  show(rookery.liveFeed(recipe), ({ posts }) => posts)
+  offer(`Tips for ${recipe}`, "#tip", (form) => rookery.publish({ status: form.tip.value, feeds: [recipe] }))
   const feed = { path: { name: recipe } }
   /** @param {{ following?: boolean }} state */
   const showFollow = ({ following }) => {
@@ -79,6 +108,10 @@ if (recipe) {
   }
   showFollow(await rookery.get("/api/x/feeds/{name}", feed))
 } else {
-  const earlier = await rookery.get("/api/v1/notifications", { query: { "types[]": ["app.message"] } })
-  earlier.toReversed().forEach(notify)
+  show(rookery.liveHome(), ({ posts }) => posts.filter((post) => !post.in_reply_to_id))
+  offer(`What ${name}'s friends cook`, "#dish", (form) => {
+    // A real site saves the recipe first, and uses its id. Sending that again would not post twice.
+    const [custom, external_id] = [{ minutes: form.minutes.valueAsNumber }, `recipe/${Date.now()}`]
+    return rookery.publish({ status: form.dish.value, files: form.photo.files, custom, external_id })
+  })
 }

@@ -1,4 +1,4 @@
-/** The site's server. It signs tokens for its users, notifies them, and hears of likes through a webhook. */
+/** The site's server. It signs tokens for its users, runs their club, notifies them, and hears of likes through a webhook. */
 import { createAppClient, signToken, verifyWebhook } from "@rookery/client/server"
 import { readFile } from "node:fs/promises"
 import { createServer } from "node:http"
@@ -10,6 +10,10 @@ const secret = await readFile("webhook.secret", "utf8")
 const app = createAppClient({ url, serverKey: JSON.parse(await readFile("server-key.json", "utf8")).secret })
 
 const users = new Map([["17", "Ann"], ["18", "Bob"], ["19", "Cat"]])
+
+// The club is private, and has the site's own id. This call creates it, or sets its members to these again.
+const members = [{ external_id: "17" }, { external_id: "18" }]
+const { group: club } = await app.setGroup("club/soup", { display_name: "The soup club", members })
 
 const files = new Map([
   ["/", { path: "index.html", type: "text/html" }],
@@ -35,12 +39,15 @@ const answer = async (request, response) => {
   const user = searchParams.get("user") ?? ""
   const [name, file] = [users.get(user), files.get(pathname)]
   if (pathname === "/session" && name !== undefined) {
-    response.end(JSON.stringify({ url, name }))
+    response.end(JSON.stringify({ url, name, clubId: club.id }))
   } else if (pathname === "/token" && name !== undefined) {
     // The names count only for a user's first token, which creates their account.
     response.end(await signToken({ url, signingKey, user, username: name.toLowerCase(), displayName: name }))
   } else if (pathname === "/cooked" && request.method === "POST" && name !== undefined) {
     await cooked(searchParams.get("recipe") ?? "", user)
+    response.end()
+  } else if (pathname === "/join" && request.method === "POST" && name !== undefined) {
+    await app.changeMembers("club/soup", [{ external_id: user, role: "member" }])
     response.end()
   } else if (pathname === "/webhook") {
     const { data, type } = verifyWebhook({ secret, body: await text(request), headers: request.headers })

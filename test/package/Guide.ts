@@ -36,12 +36,17 @@ const tryIt = async (browser: Browser, site: string): Promise<void> => {
   await dish.locator("img").evaluate((picture) => picture.decode())
   await dish.getByRole("button", { name: "Like · 0" }).click()
   await dish.getByRole("button", { name: "Liked · 1" }).waitFor()
+  await ann.getByRole("button", { name: "Like · 1" }).waitFor()
+  await ann.getByText("Bell · 1").click()
+  await ann.getByText("Bob liked your post").waitFor()
+  await ann.getByText("Bell · 0").waitFor()
 
   await bob.locator("article", { hasText: "Lentil soup" }).getByRole("link", { name: "Tips" }).click()
   await bob.getByRole("heading", { name: "Tips for recipe/1" }).waitFor()
   await bob.getByRole("button", { name: "I cooked it" }).click()
   await ann.getByText("Bob cooked your recipe").waitFor()
   await ann.reload()
+  await ann.getByText("Bell · 1").click()
   await ann.getByText("Bob cooked your recipe").waitFor()
 
   await ann.getByRole("link", { name: "Cat" }).click()
@@ -56,6 +61,34 @@ const tryIt = async (browser: Browser, site: string): Promise<void> => {
   await bob.getByLabel("Tip").fill("Add lime")
   await bob.getByRole("button", { name: "Share" }).click()
   for (const page of [bob, ann]) await page.locator("article", { hasText: "Add lime" }).getByText("a tip").waitFor()
+
+  const write = async (page, text: string) => {
+    await page.getByLabel("Text").fill(text)
+    await page.getByRole("button", { name: "Send" }).click()
+  }
+  for (const page of [bob, ann]) {
+    await page.locator("article", { hasText: "Add lime" }).getByRole("link", { name: "Comments · 0" }).click()
+    await page.getByRole("heading", { name: "Comments" }).waitFor()
+    await page.getByText("Add lime").waitFor()
+  }
+  await write(ann, "And mint")
+  for (const page of [bob, ann]) {
+    await page.getByText("And mint").waitFor()
+    await page.getByText("Comments · 1").waitFor()
+  }
+  await bob.getByText("Bell · 1").click()
+  await bob.getByText("Cat wrote to you").waitFor()
+
+  for (const page of [bob, ann]) await page.getByRole("link", { name: "Club" }).click()
+  await bob.getByRole("heading", { name: "The soup club" }).waitFor()
+  await write(bob, "Friday at six")
+  await bob.getByText("Friday at six").waitFor()
+  await ann.getByRole("button", { name: "Join" }).waitFor()
+  assert.strictEqual(await ann.locator("article").count(), 0)
+  await ann.getByRole("button", { name: "Join" }).click()
+  await ann.getByText("Friday at six").waitFor()
+  await write(bob, "Bring bread")
+  await ann.getByText("Bring bread").waitFor()
   assert.deepStrictEqual(errors, [])
 }
 
@@ -63,7 +96,7 @@ export const followTheGuide = Effect.fnUntraced(function*(folder: string) {
   const own = join(folder, "node_modules/rookery")
   const example = join(own, "examples/recipes")
   const lines = readdirSync(example).flatMap((file) => readFileSync(join(example, file), "utf8").trimEnd().split("\n"))
-  assert.isBelow(lines.length, 220)
+  assert.isBelow(lines.length, 260)
 
   const [PORT, sitePort] = [`${yield* findFreePort}`, `${yield* findFreePort}`]
   const guide = Manual.open(join(own, "docs/api/example.md"), {
