@@ -234,3 +234,12 @@ it("shares one connection and one rate limit among many lists, and reads each of
   assert.isAtMost(server.reads, 240)
   for (const list of lists) assert.strictEqual(list.getSnapshot().posts[0].favourites_count, 1)
 })
+
+it("shows a like on a repost and its original, but not in custom fields that look like a post", async () => {
+  const { client, emit, home, server } = await setUp([9])
+  await emit("update", postOf(10, { reblog: postOf(3), custom: postOf(3) }))
+  server.onWrite = () => Response.json(postOf(3, { favourited: true }))
+  await client.post("/api/v1/statuses/{id}/favourite", { path: { id: "3" } })
+  const { custom, favourited, reblog } = home.getSnapshot().posts[0]
+  assert.deepStrictEqual([favourited, reblog.favourited, custom], [true, true, postOf(3)])
+})

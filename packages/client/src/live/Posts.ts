@@ -19,6 +19,8 @@ export const change = <A>(value: A, id: string, update: (post: Status) => Status
     const changed = change(part, id, update)
     if (changed === part) continue
     result = Object.assign(Array.isArray(result) ? [...result] : { ...result as object }, { [key]: changed }) as A
+    // A repost repeats what the reader has done with its original.
+    if (key === "reblog") result = withFields(changed as Status, ["favourited", "bookmarked"])(result as Status) as A
   }
   return result
 }

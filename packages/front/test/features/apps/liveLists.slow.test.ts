@@ -367,7 +367,9 @@ it.live(
           return error.code
         })
         log.push(`${by === me ? "I" : by === ann ? "ann" : "bob"}: ${name} ${target.content} ${refusal}`)
-        const hasEvent = name === "post" || (["like", "reply"].includes(name) && target === roots[0])
+        const [relation] = await me.get("/api/v1/accounts/relationships", { query: { "id[]": [by.id] } })
+        const notifies = ["like", "reply"].includes(name) && target === roots[0] && !relation.muting
+        const hasEvent = name === "post" || notifies
         // In place of the refresh, which would take a minute.
         if (by !== me && !hasEvent) { for (const { live } of Object.values(lists)) live.reload() }
         for (const [listName, list] of Object.entries(lists)) {
