@@ -208,6 +208,18 @@ it("reads again after any write but a like, also after one without a response", 
   assert.lengthOf(server.cursors, 1)
 })
 
+it("shows the reader's new post in its feed, although the event is lost", async () => {
+  const { client, server } = await setUp([9, 8])
+  const feed = client.liveFeed("soup", { pageSize: 2 })
+  onTestFinished(feed.subscribe(() => {}))
+  await pass(3_000)
+  const post = postOf(10, { account: { id: "1" }, feeds: ["soup"] })
+  Object.assign(server, { ids: [10, 9, 8], onWrite: () => Response.json(post) })
+  await client.publish({ status: "new" })
+  await pass()
+  assert.deepStrictEqual(feed.getSnapshot().posts.map(({ id }) => id), ["10", "9", "8"])
+})
+
 it("keeps a like that has overtaken a read", async () => {
   const { client, home, server } = await setUp([9, 8])
   const { promise, resolve } = Promise.withResolvers()

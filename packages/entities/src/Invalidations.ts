@@ -68,14 +68,17 @@ export const postEvent = (
     event: { kind, accountId: String(author) }
   })
 
-export type NewPost = Pick<Post, "id" | "author"> & Partial<Pick<Post, "visibility">>
+export type NewPost = Pick<Post, "id" | "author"> & Partial<Pick<Post, "replyTo" | "visibility">>
+
+const isReply = ({ replyTo = null }: NewPost): boolean => replyTo !== null
 
 const postedMessage = (posts: ReadonlyArray<NewPost>): BusMessages.Invalidation => ({
   _tag: "AuthorsPosted",
   accountIds: posts.map(({ author }) => String(author)),
   postIds: posts.map(({ id }) => String(id)),
   ...posts.every(({ visibility }) => visibility !== undefined) &&
-    { areOpen: posts.map(({ visibility }) => isVisibleToAnyone(visibility!)) }
+    { areOpen: posts.map(({ visibility }) => isVisibleToAnyone(visibility!)) },
+  ...posts.some(isReply) && { areReplies: posts.map(isReply) }
 })
 
 export const authorsPosted = (bus: Bus["Service"], posts: ReadonlyArray<NewPost>): Effect.Effect<void> =>

@@ -45,7 +45,9 @@ export const AuthorsPosted = Schema.Struct({
    * Whether each post is public or unlisted, and so has raised its author's counter. Without it, fronts reload the
    * counters.
    */
-  areOpen: Schema.optionalKey(Schema.Array(Schema.Boolean))
+  areOpen: Schema.optionalKey(Schema.Array(Schema.Boolean)),
+  /** Whether each post is a reply, for the clients that watch its thread. Missing if none is. 0.11 does not send it. */
+  areReplies: Schema.optionalKey(Schema.Array(Schema.Boolean))
 })
 
 /** An operator imported posts. They may be by any account. */

@@ -14,6 +14,8 @@ export interface Change {
   readonly all?: true
   readonly streams?: ReadonlyArray<string>
   readonly posts?: ReadonlyArray<string>
+  /** Whether the other lists have their periodic read now. That read has the lowest priority. */
+  readonly refreshes?: true
   /** What is known without a request: a change of one post, or its deletion. */
   readonly patch?: { readonly id: string; readonly update: (post: Status) => Status }
   readonly deleted?: string
@@ -37,8 +39,14 @@ export const afterWrite = (method: Method, route: string, result: unknown): Chan
   if (["favourite", "unfavourite", "reaction", "bookmark", "unbookmark"].includes(action)) {
     return patchOf(post, "favourited", "favourites_count", "reactions", "bookmarked")
   }
-  // The streams bring the new post itself, but not the counts of its parents and its group.
-  if (route === "/api/v1/statuses") return { posts: Posts.parentsOf(post), streams: [`group:${post.group?.id}`] }
+  // The streams bring the new post itself, but only that of Home cannot lose it.
+  if (route === "/api/v1/statuses") {
+    const feeds = (post.feeds ?? []).map((name) => `feed:${name}`)
+    return {
+      posts: Posts.parentsOf(post),
+      streams: [`account:${post.account.id}`, `group:${post.group?.id}`, ...feeds]
+    }
+  }
   return { all: true, patch: { id: post.id, update: Posts.unlessOlder(post) } }
 }
 
@@ -46,14 +54,18 @@ export const afterWrite = (method: Method, route: string, result: unknown): Chan
 export const afterFailedWrite = (error: unknown): Change =>
   error instanceof RookeryError && [422, 429].includes(error.status) ? {} : everything
 
-/** The list to whose stream the event belongs has applied it already. This is for the other lists. */
+/** Returns the change for the lists that have not applied the event themselves. */
 export const afterEvent = ({ data, name }: ServerEvent): Change => {
   // The counts of its parent follow with the next periodic read.
   if (name === "update") return {}
   if (name === "delete") return { posts: [data] }
   if (name === "status.update") return { posts: [(JSON.parse(data) as Status).id] }
+  // Somebody may have taken back a like or a reply, and the event does not say of which post.
+  if (name === "notifications_changed") return { ...notifications, refreshes: true }
   if (name !== "notification") return everything
   const { status, type } = JSON.parse(data) as Notification
+  if (type === "app.message") return notifications
+  if (type === "follow") return { ...notifications, refreshes: true }
   if (!status) return everything
   return type === "favourite"
     ? { ...notifications, ...patchOf(status, "favourites_count", "reactions") }

@@ -25,7 +25,7 @@ export interface Wanted {
 interface Owner {
   readonly wanted: () => Wanted
   readonly reconnectsMax: () => number
-  /** Only `home` has missed no events, and only if the stream was resumed. */
+  /** After a resume, Home has missed no events. The watched streams may have missed some in any case. */
   readonly onOpen: (isResumed: boolean) => void
   readonly onEvent: (event: ServerEvent) => void
   readonly onHealth: () => void

@@ -114,7 +114,7 @@ export const make = <Data, View>(host: Host, source: Source<Data, View>, given: 
   let data: Data | undefined
   /** Ends all work for the current subscribers. Undefined while there are none. */
   let session: AbortController | undefined
-  /** The strongest cause for a read since the last one began, and the time of the first. */
+  /** When the next read is due, and its most urgent cause. Undefined if nothing has happened since the last read began. */
   let stale: { readonly at: number; readonly cause: Cause } | undefined
   let [readAt, refreshAt, failures] = [0, Infinity, 0]
   let firstPauses: Array<number> = []
@@ -225,7 +225,7 @@ export const make = <Data, View>(host: Host, source: Source<Data, View>, given: 
     due: () => {
       if (isReading) return { at: Infinity, cause: "time" }
       // Events must not shorten the pause that an overloaded server has asked for.
-      const isWaiting = stale?.cause === "event" && isTemporary(readError)
+      const isWaiting = (stale?.cause === "event" || stale?.cause === "time") && isTemporary(readError)
       return stale === undefined || isWaiting ? { at: refreshAt, cause: "time" } : stale
     },
     read: () => void (session && read(session.signal)),
@@ -244,12 +244,13 @@ export const make = <Data, View>(host: Host, source: Source<Data, View>, given: 
       else change(update)
       return update !== undefined
     },
-    onChange: ({ all, deleted, patch, posts = [], streams = [] }, cause) => {
+    onChange: ({ all, deleted, patch, posts = [], refreshes, streams = [] }, cause) => {
       if (patch !== undefined) change((old) => Posts.change(old, patch.id, patch.update))
       if (deleted !== undefined) member.apply({ stream: stream() ?? "", name: "delete", data: deleted })
       // A read that is under way may bring one of the posts as it was before.
       const showsPost = posts.length > 0 && (overtaking !== undefined || Posts.showsAny(data, posts))
       if (all || showsPost || streams.includes(source.streamOf(data ?? source.empty) ?? "")) markStale(cause)
+      else if (refreshes) markStale("time")
     },
     publish
   }

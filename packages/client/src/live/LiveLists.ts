@@ -9,10 +9,10 @@ import * as Notifications from "./Notifications.ts"
 const watchMax = 30
 
 /**
- * How many minutes' worth of requests the lists may have used in advance, and still read for this cause. With 30
- * requests a minute, that is at most 240 in five minutes, of the 300 that a token may send.
+ * The size of a burst for each cause of a read, in minutes' worth of requests. A read waits while the lists are further
+ * ahead of their average rate. With 30 requests a minute, they send at most 240 in five minutes, and a token may send 300.
  */
-const advanceMinutes: Readonly<Record<Cause, number>> = { time: 2, event: 2, write: 3, demand: Infinity }
+const burstMinutes: Readonly<Record<Cause, number>> = { time: 1, event: 2, write: 3, demand: Infinity }
 
 const [pollMillisMin, pollMillisMax] = [100, 1_000]
 
@@ -35,7 +35,7 @@ export const make = (send: Send, requestsPerMinute = 30) => {
     const waiting = [...members].map((member) => ({ member, ...member.due() })).sort((a, b) => a.at - b.at)
     for (const { at, cause, member } of waiting) {
       const isUnseen = cause === "time" && globalThis.document?.hidden
-      if (at <= now && !isUnseen && usedUntil - now < advanceMinutes[cause] * 60_000) member.read()
+      if (at <= now && !isUnseen && usedUntil - now < burstMinutes[cause] * 60_000) member.read()
     }
     const next = Math.min(...waiting.flatMap(({ at }) => at > now ? [at - now] : []))
     timer = setTimeout(wake, Math.max(pollMillisMin, Math.min(next, pollMillisMax)))

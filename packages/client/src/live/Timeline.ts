@@ -19,7 +19,7 @@ interface Data {
 }
 
 /**
- * For this long, the stream's word counts more than a page: a new post may still be on its way into the timeline, and
+ * For this long, an event overrules the pages: a new post may still be on its way into the timeline, and
  * another server process may still show a deleted one.
  */
 const recentMillis = 30_000

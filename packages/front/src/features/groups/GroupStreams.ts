@@ -23,7 +23,7 @@ interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "groups">, Pos
 }
 
 /** Older posts are not new: they come from an outage. Milliseconds. */
-const liveMillis = 60_000
+export const liveMillis = 60_000
 
 /** Number of sent posts that are remembered, since a post may be announced twice. */
 const recentMax = 4_096

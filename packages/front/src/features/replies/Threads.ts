@@ -12,6 +12,8 @@ export type Thread = NonNullable<Hydrated["thread"]>
 export interface Threads {
   /** The id of the first post of a post's thread. That post may be deleted. */
   readonly firstPostOf: (item: Hydrated) => Effect.Effect<PostId, StoreError>
+  /** The same for a post that is not loaded. */
+  readonly firstPostOfId: (id: PostId) => Effect.Effect<PostId, StoreError>
   /** The thread of a post that is no repost, from caches. Undefined if it has no rules. */
   readonly of: (item: Hydrated) => Effect.Effect<Thread | undefined, StoreError>
   /** False if the thread that begins with this post is certainly not locked. It needs no query. */
@@ -31,6 +33,7 @@ export interface Threads {
 /** For a reader that was made without this part. It sets no rules, and the commit still enforces those that exist. */
 export const none: Threads = {
   firstPostOf: ({ rendered }) => Effect.succeed(rendered.id),
+  firstPostOfId: Effect.succeed,
   of: () => Effect.undefined,
   mayBeLocked: () => false,
   locksAmong: () => Effect.succeed(new Map()),

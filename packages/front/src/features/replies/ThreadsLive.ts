@@ -62,12 +62,14 @@ const makeFirstPostOf = Effect.fnUntraced(function*({ hydration }: Needs, store:
     loadsMax: 2,
     load: store.firstPosts
   })
-  const firstPostOf: Threads["firstPostOf"] = ({ rendered: { id, replyToAuthor } }) =>
-    replyToAuthor === null ? Effect.succeed(id) : Effect.map(
+  const firstPostOfId: Threads["firstPostOfId"] = (id) =>
+    Effect.map(
       WithoutDatabase.orElse(known.all([id]), []),
       ([first]) => first ?? hydration.owners.firstPostOf?.(id) ?? id
     )
-  return firstPostOf
+  const firstPostOf: Threads["firstPostOf"] = ({ rendered: { id, replyToAuthor } }) =>
+    replyToAuthor === null ? Effect.succeed(id) : firstPostOfId(id)
+  return { firstPostOf, firstPostOfId }
 })
 
 /** Returns the checks of a draft. They read nothing from a cache that the commit would read from Postgres. */
@@ -130,12 +132,13 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
 export const make = Effect.fnUntraced(function*(deps: Needs) {
   const store = yield* ThreadStore
   const locks = yield* makeLocks(deps, store)
-  const firstPostOf = yield* makeFirstPostOf(deps, store)
+  const { firstPostOf, firstPostOfId } = yield* makeFirstPostOf(deps, store)
   const hiddenBelowDeleted = yield* DeletedThreads.make(deps, store)
   const threads: Threads = {
     ...locks,
     ...checksOf(deps, store, firstPostOf),
     firstPostOf,
+    firstPostOfId,
     of: Effect.fnUntraced(function*(item: Hydrated) {
       const id = yield* firstPostOf(item)
       const [root] = id === item.rendered.id ? [item] : yield* WithoutDatabase.orElse(deps.hydration.posts([id]), [])

@@ -19,8 +19,8 @@ export const listener = (
     reactions.changed(postIds)
     if (event !== undefined) lists.changed(event.kind, BigInt(event.accountId), BigInt(postIds[0]!))
   },
-  AuthorsPosted: ({ accountIds, postIds }) =>
-    accountIds.forEach((id, i) => lists.posted(BigInt(id), BigInt(postIds[i] ?? 0))),
+  AuthorsPosted: ({ accountIds, areReplies, postIds }) =>
+    accountIds.forEach((id, i) => lists.posted(BigInt(id), BigInt(postIds[i] ?? 0), areReplies?.[i])),
   AccountChanged: ({ accountIds }) => accountIds.forEach((id) => check.ofAccount(BigInt(id))),
   RelationChanged: ({ listId }) => {
     if (listId !== undefined) lists.reload(BigInt(listId))

@@ -3,6 +3,7 @@
  * and feeds have streams of their own too, while accounts and threads can only be watched.
  */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
+import { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
@@ -10,6 +11,7 @@ import { type ApiError, badRequest, forbidden } from "../../../http/Errors.ts"
 import { visiting } from "../../../read/Relationships.ts"
 import * as Rules from "../../../read/Rules.ts"
 import * as FeedInput from "../../feeds/FeedInput.ts"
+import { liveMillis } from "../../groups/GroupStreams.ts"
 import type { ListStreams } from "../../lists/ListStreams.ts"
 import * as PostSender from "../PostSender.ts"
 import * as StreamNames from "../StreamNames.ts"
@@ -17,10 +19,10 @@ import type * as Subscriptions from "../Subscriptions.ts"
 
 export const forms = "`account:ID`, `group:ID`, `thread:ID`, `feed:NAME` or `user:notification`"
 
-/** With `anyThread`, it is below the limit of streams for one client. */
+/** A client can have 32 streams (`Subscriptions.ts`), and `anyThread` takes one of them. */
 export const watchMax = 30
 
-/** A stream without events, for all who watch a thread. Only while it has a client does the front load each new post. */
+/** A stream without events, for all who watch a thread. Only while it has a client does the front look up the threads of replies. */
 const anyThread = "threads"
 
 const parse = (text: string): string | undefined => {
@@ -50,9 +52,6 @@ interface Needs extends Pick<Deps, "reader">, Rules.Relations, PostSender.Needs 
   readonly run: (effect: Effect.Effect<void>) => void
 }
 
-/** Older posts are not new: they come from an outage. Milliseconds. */
-const liveMillis = 60_000
-
 const isNotEmpty = (shown: ReadonlyArray<unknown>): boolean => shown.length > 0
 
 /** Adds the streams of accounts and threads. They send no deletions, since nothing says who could read a deleted post. */
@@ -69,29 +68,27 @@ export const addTo = (lists: ListStreams, deps: Needs): ListStreams => {
   const inThread: PostSender.Destination["rule"] = (viewer, item) =>
     Effect.map(Rules.visible(deps, visiting(viewer, item.group?.row.id), [item], "offered", "thread"), isNotEmpty)
 
-  const sendToThread = Effect.fnUntraced(function*(kind: PostSender.Kind, author: bigint, post: bigint) {
-    const [item] = yield* deps.hydration.posts([post])
-    // A post in a group is announced by its author, and again by the group.
-    if (item?.author.row.id !== author || item.inner !== undefined) return
-    yield* sendTo(`thread:${yield* deps.reader.threads.firstPostOf(item)}`, inThread, kind, post)
+  const sendToThread = Effect.fnUntraced(function*(kind: PostSender.Kind, post: bigint) {
+    const key = `thread:${yield* deps.reader.threads.firstPostOfId(PostId.make(post))}`
+    if (deps.subscriptions.has(key)) yield* sendTo(key, inThread, kind, post)
   }, Effect.catch((error) => Effect.logWarning("could not find the thread of a post for its watchers", error)))
 
-  const announce = (kind: PostSender.Kind, author: bigint, post: bigint): void => {
+  const announce = (kind: PostSender.Kind, author: bigint, post: bigint, mayBeInThread: boolean): void => {
     if (deps.subscriptions.size === 0) return
     const key = `account:${author}`
     if (deps.subscriptions.has(key)) deps.run(sendTo(key, onProfile, kind, post))
-    if (deps.subscriptions.has(anyThread)) deps.run(sendToThread(kind, author, post))
+    if (mayBeInThread && deps.subscriptions.has(anyThread)) deps.run(sendToThread(kind, post))
   }
 
   return {
     ...lists,
-    posted: (author, post) => {
+    posted: (author, post, isReply = false) => {
       lists.posted(author, post)
-      if (Snowflake.millisOf(post) >= Date.now() - liveMillis) announce("update", author, post)
+      if (Snowflake.millisOf(post) >= Date.now() - liveMillis) announce("update", author, post, isReply)
     },
     changed: (kind, author, post) => {
       lists.changed(kind, author, post)
-      if (kind === "edit") announce(kind, author, post)
+      if (kind === "edit") announce(kind, author, post, true)
     }
   }
 }
