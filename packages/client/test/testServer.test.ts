@@ -52,6 +52,7 @@ it("leaves nothing behind when the test's process is killed", async () => {
   const test = spawn(process.execPath, ["--eval", code], { stdio: "ignore" })
   onTestFinished(() => void test.kill())
   await vi.waitFor(recorded, { timeout: 30_000 })
+  assert.isTrue(existsSync(recorded().DATA_DIR))
   test.kill("SIGKILL")
   await vi.waitFor(assertGone, { timeout: 30_000 })
 }, 90_000)

@@ -45,7 +45,7 @@ export const checkSource = (
       (paths && targetProblem(specifier, file, paths))
     return problem === undefined ? [] : [`${path}:${line}: ${problem} (${specifier})`]
   })
-  const reads = mayReadEnvironment(place) ? [] : facts.environmentReads
+  const reads = mayReadEnvironment(place, path) ? [] : facts.environmentReads
   const datacenters = place.isTest ? [] : datacenterProblems(path, facts)
   return [
     ...wrongImports,

@@ -121,5 +121,9 @@ export const relativeProblem = (from: Place, to: Place | undefined): string | un
   return to.isTest && !from.isTest ? "a package's code may not import its tests" : undefined
 }
 
-/** True if code at `place` may read the environment. */
-export const mayReadEnvironment = (place: Place): boolean => place.isTest || READS_ENVIRONMENT.has(place.packageName)
+/** It starts a program for an app's tests, and must pass on variables such as `PATH`. */
+const TEST_SERVER = "packages/client/src/Testing.ts"
+
+/** True if the file at `path` may read the environment. */
+export const mayReadEnvironment = (place: Place, path: string): boolean =>
+  place.isTest || READS_ENVIRONMENT.has(place.packageName) || path === TEST_SERVER
