@@ -5,6 +5,7 @@
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { type ApiError, badRequest, forbidden } from "../../../http/Errors.ts"
@@ -52,10 +53,15 @@ interface Needs extends Pick<Deps, "reader">, Rules.Relations, PostSender.Needs 
   readonly run: (effect: Effect.Effect<void>) => void
 }
 
+/** Number of sent posts that are remembered, since an author may announce a post twice. */
+const recentMax = 4_096
+
 const isNotEmpty = (shown: ReadonlyArray<unknown>): boolean => shown.length > 0
 
 /** Adds the streams of accounts and threads. They send no deletions, since nothing says who could read a deleted post. */
 export const addTo = (lists: ListStreams, deps: Needs): ListStreams => {
+  const recent = new Set<string>()
+
   const sendTo = (key: string, rule: PostSender.Destination["rule"], kind: PostSender.Kind, post: bigint) =>
     deps.retries.send(
       [...deps.subscriptions.get(key) ?? []],
@@ -76,7 +82,9 @@ export const addTo = (lists: ListStreams, deps: Needs): ListStreams => {
   const announce = (kind: PostSender.Kind, author: bigint, post: bigint, mayBeInThread: boolean): void => {
     if (deps.subscriptions.size === 0) return
     const key = `account:${author}`
-    if (deps.subscriptions.has(key)) deps.run(sendTo(key, onProfile, kind, post))
+    if (deps.subscriptions.has(key) && (kind === "edit" || !RecentKeys.isRepeat(recent, `${key} ${post}`, recentMax))) {
+      deps.run(sendTo(key, onProfile, kind, post))
+    }
     if (mayBeInThread && deps.subscriptions.has(anyThread)) deps.run(sendToThread(kind, post))
   }
 
