@@ -31,6 +31,13 @@ describe.each([["sparse", Cells.week], ["with all rows", 0]])("cells that are %s
       for (const post of posts) {
         for (const one of strangers) assert.strictEqual((yield* one.status(post.id)).status, 200)
       }
+
+      // A row is narrower than the owner's state of the same version, as if that state had been fetched a moment earlier.
+      const ahead = yield* author.post("ahead")
+      yield* cells.settle
+      yield* rows(west, `UPDATE posts SET visibility = 2 WHERE id = ${ahead.id}`)
+      yield* loses(strangers[0], ahead)
+
       const home = yield* Cells.listen(follower)
       const everybody = yield* EventStream.listen(strangers[0], "/api/v1/streaming/public")
 

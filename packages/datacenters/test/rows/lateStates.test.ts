@@ -15,7 +15,10 @@ const wanted = { id: post.id, version: 0, copyVersion: 0, likes: 0, reposts: 0, 
 
 const responseOf = (state) =>
   JsonMessage.encode(ReadRequests.states.answer, {
-    changes: encodeChanges("west", state === "gone" ? [] : [{ ...post, version: state.version }]),
+    changes: encodeChanges(
+      "west",
+      state === "gone" ? [] : [{ ...post, version: state.version, visibility: state.visibility ?? 0 }]
+    ),
     totals: state === "gone" ? [] : [{ ...wanted, likes: state.likes, isQuoteRevoked: false }],
     authors: []
   })
@@ -24,9 +27,9 @@ const shown = (state) =>
   state === undefined || state === "gone" ? "gone" : { version: state.announced.version, likes: state.totals.likes }
 
 /** `request` starts a read, and returns a function that lets the owner respond to it. */
-const start = () => {
+const start = (more = {}) => {
   let response
-  const topology = { datacenters: Fixture.topology(0), links: { ask: () => Deferred.await(response) } }
+  const topology = { datacenters: Fixture.topology(0), links: { ask: () => Deferred.await(response) }, ...more }
   const states = PostStates.make(topology, (_, request) => request, { learn: () => {} }, { covers: () => true })
   const request = Effect.gen(function*() {
     vi.advanceTimersByTime(10)
@@ -67,5 +70,14 @@ it.effect("a request after the last response takes any state, as from a restored
     for (const state of [edited, first, "gone", liked]) {
       const respond = yield* request
       assert.deepStrictEqual(yield* respond(state), state)
+    }
+  }))
+
+it.effect("a narrowing that waits for its owner's restrictions ends the wider state", () =>
+  Effect.gen(function*() {
+    const { cached, request } = start({ restrictions: { tryCatchUp: () => Effect.succeed(false) } })
+    for (const [state, expected] of [[first, first], [{ ...edited, visibility: 2 }, "gone"]]) {
+      const respond = yield* request
+      assert.deepStrictEqual([yield* respond(state), cached()], [expected, expected])
     }
   }))
