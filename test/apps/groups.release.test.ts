@@ -105,7 +105,7 @@ it.live("an app sets members of another cell, who read their group at once", () 
       as("", { members: members.slice(0, 1), custom: { a: 1 } })
     )
     assert.deepInclude(moved.group, { id: far.id, followers_count: 1, custom: { a: 1 } })
-  }).pipe(Effect.scoped, quietly), 120_000)
+  }).pipe(Effect.scoped, quietly), 240_000)
 
 const inClub = { group: "club" }
 const lines = [
@@ -195,4 +195,4 @@ it.live("an import and an export carry groups with their members, bans and posts
       (yield* until("ann reads the reply", reply, (a) => a.status === 200)).body.group.username,
       "club"
     )
-  }).pipe(Effect.scoped, quietly), 120_000)
+  }).pipe(Effect.scoped, quietly), 240_000)

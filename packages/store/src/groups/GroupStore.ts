@@ -29,6 +29,7 @@ import * as GroupReports from "./GroupReports.ts"
 import { isOfApp } from "./GroupSql.ts"
 import * as ImportantPosts from "./ImportantPosts.ts"
 
+export type { NewGroup } from "./GroupCreation.ts"
 export type { GroupJoin } from "./GroupJoins.ts"
 export type { NamedGroup } from "./GroupNames.ts"
 export type { GroupReply } from "./GroupReplies.ts"

@@ -2,7 +2,7 @@
 import * as Usernames from "@rookery/domain/accounts/Usernames"
 import type { Change } from "@rookery/domain/groups/Commands"
 import * as Groups from "@rookery/domain/groups/Groups"
-import type { NewGroup } from "@rookery/store/groups/GroupCreation"
+import type { NewGroup } from "@rookery/store/groups/GroupStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect, Schema, Struct } from "effect"
 import type { Deps } from "../../Deps.ts"
