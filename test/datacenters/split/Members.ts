@@ -24,8 +24,7 @@ export const makeMembers = Effect.fnUntraced(
   function*(site: Site, { receiver, sink }: Effect.Success<typeof makeOutside>) {
     yield* site.query("a", "INSERT INTO server_options VALUES ('confirm_emails', 'false')")
     const signUpApp = yield* program(site.fronts.get("a")!)
-    receiver.secret = (yield* site.run("a", ["webhooks", "add", receiver.url, "--events", "status.created"])).stdout
-      .trim()
+    yield* site.run("a", ["webhooks", "add", receiver.url, "--events", "status.created"])
     const people: Array<Person> = []
     const written: Array<Written> = []
     const through = (person: Person, cell: string) => at({ ...person, frontsUrl: site.fronts.get(cell)! })
@@ -122,7 +121,10 @@ export const makeMembers = Effect.fnUntraced(
         )
         assert.sameMembers(recovered, queued.map(({ login }) => login))
         // A delivery that a stop interrupts is repeated with the same id, as always.
-        const announced = [...new Map(receiver.events().map(({ data, id }) => [id, data.id])).values()]
+        const byId = new Map(
+          receiver.requests.map(({ body, headers }) => [headers["webhook-id"], JSON.parse(body).data.id])
+        )
+        const announced = [...byId.values()]
         assert.lengthOf(announced, new Set(announced).size, "a post was announced twice")
         assert.includeMembers(announced, written.filter(({ isDirect }) => !isDirect).map(({ post }) => post.id))
       }

@@ -1,4 +1,4 @@
-/** A site of single processes that an operator grows and splits with the real commands. */
+/** A site that an operator grows and splits with the real commands. */
 import { assert, inject } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { requireServer } from "@rookery/cluster/servers/Debian"
@@ -31,82 +31,88 @@ export const besides = (url: string) => {
   )
 }
 
-/** The first cell is `a`, on `firstUrl`. All cells get the settings `common`. */
-export const makeSite = Effect.fnUntraced(function*(firstUrl: string, common: Environment = {}) {
-  yield* requireServer("nats-server")
-  const [folder, port] = [yield* Program.folder, yield* findFreePort]
-  const urls = new Map([["a", firstUrl]])
-  const running = new Map<string, Program.Program>()
-  const fronts = new Map<string, string>()
-  const envOf = (name: string): Environment => ({
-    RATE_LIMITS: "off",
-    WEB_APP: "false",
-    OPS_PORT: "0",
-    REQUEST_WAIT_MILLIS_MAX: "0",
-    BACKUP_LOCAL: "false",
-    ...common,
-    ...name === "a" ? { DATA_DIR: folder, PORT: `${port}` } : { DATA_DIR: join(folder, "site", name) },
-    ...urls.has(name) && { DATABASE_URL: urls.get(name)! }
-  })
-  const run = Effect.fnUntraced(function*(name: string, args: ReadonlyArray<string>, code = 0) {
-    const ended = yield* Program.run("rookery", args, envOf(name))
-    assert.strictEqual(ended.code, code, `${args.join(" ")}\n${ended.output}`)
-    return ended
-  })
-  const startOne = Effect.fnUntraced(function*(name: string) {
-    const server = yield* Program.start("one", [], envOf(name))
-    running.set(name, server)
-    fronts.set(name, (yield* server.says(/is running at (http:\S+)/, 240_000))[1]!)
-  })
-  const start = (...names: ReadonlyArray<string>) => Effect.forEach(names, startOne, { concurrency: "unbounded" })
-  const stop = (name: string) =>
-    Effect.suspend(() => {
-      running.get(name)!.kill("SIGTERM")
-      return running.get(name)!.ended
+/** The first cell is `a`, on `firstUrl`. All cells get the settings `common`. Those in `clusters` have a runner and a front. */
+export const makeSite = Effect.fnUntraced(
+  function*(firstUrl: string, common: Environment = {}, clusters: ReadonlyArray<string> = []) {
+    yield* Effect.all([requireServer("nats-server"), requireServer("redis-server")])
+    const [folder, port] = [yield* Program.folder, yield* findFreePort]
+    const urls = new Map([["a", firstUrl]])
+    const running = new Map<string, Program.Program>()
+    const fronts = new Map<string, string>()
+    const envOf = (name: string): Environment => ({
+      RATE_LIMITS: "off",
+      WEB_APP: "false",
+      OPS_PORT: "0",
+      REQUEST_WAIT_MILLIS_MAX: "0",
+      BACKUP_LOCAL: "false",
+      ...common,
+      ...name === "a" ? { DATA_DIR: folder, PORT: `${port}` } : { DATA_DIR: join(folder, "site", name) },
+      ...urls.has(name) && { DATABASE_URL: urls.get(name)! }
     })
-  const query = (name: string, text: string) => PostgresGroup.queryAt(urls.get(name)!, text)
-  const startSplit = (from: string, to: string, copyUrl: string) =>
-    Program.start("rookery", ["datacenters", "split", to, "--database", copyUrl], envOf(from))
-  /** Starts both halves after a split. The new one finds its database in its `cell.env`. */
-  const startHalves = (from: string, to: string, copyUrl: string) =>
-    Effect.tap(start(from, to), () => Effect.sync(() => urls.set(to, copyUrl)))
-  return {
-    folder,
-    fronts,
-    envOf,
-    run,
-    start,
-    stop,
-    query,
-    startSplit,
-    startHalves,
-    /** Adds empty cells to the server `a`, which runs. */
-    grow: Effect.fnUntraced(function*(...names: ReadonlyArray<string>) {
-      for (const name of names) {
-        yield* run("a", ["datacenters", "grow", name])
-        urls.set(name, yield* TestCluster.database(inject("postgresUrl")))
-      }
-      yield* Effect.andThen(stop("a"), start("a", ...names))
-      for (const name of names) yield* running.get(name)!.says(/this cell has caught up/, 240_000)
-    }),
-    /** Splits a cell that runs, and starts both halves. Returns the command's output. */
-    split: Effect.fnUntraced(function*(from: string, to: string, copyUrl: string, whileHeld = Effect.void) {
-      const command = yield* startSplit(from, to, copyUrl)
-      yield* command.says(/Stop all processes/, 240_000)
-      yield* Effect.andThen(whileHeld, stop(from))
-      const { code, output } = yield* command.ended
-      assert.strictEqual(code, 0, output)
-      yield* startHalves(from, to, copyUrl)
-      return output
-    }),
-    /** The name of the cell that owns an id, by the topology's file. */
-    ownerOf: (id: string): string => {
-      const { datacenters } = JSON.parse(readFileSync(join(folder, "site/topology.json"), "utf8"))
-      return datacenters[Datacenters.ownerOf(Datacenters.make(datacenters, "a"), BigInt(id))!].name
-    },
-    awaitSweep: (name: string) =>
-      until(`${name} has swept`, run(name, ["datacenters", "status"]), ({ output }) => !output.includes("sweep"), 240)
+    const run = Effect.fnUntraced(function*(name: string, args: ReadonlyArray<string>, code = 0) {
+      const ended = yield* Program.run("rookery", args, envOf(name))
+      assert.strictEqual(ended.code, code, `${args.join(" ")}\n${ended.output}`)
+      return ended
+    })
+    const startOne = Effect.fnUntraced(function*(name: string) {
+      const server = yield* Program.start(
+        "rookery",
+        ["start", ...clusters.includes(name) ? ["--fronts", "1"] : []],
+        envOf(name)
+      )
+      running.set(name, server)
+      fronts.set(name, (yield* server.says(/is running at (http:\S+)/, 240_000))[1]!)
+    })
+    const start = (...names: ReadonlyArray<string>) => Effect.forEach(names, startOne, { concurrency: "unbounded" })
+    const stop = (name: string) =>
+      Effect.suspend(() => {
+        running.get(name)!.kill("SIGTERM")
+        return running.get(name)!.ended
+      })
+    const query = (name: string, text: string) => PostgresGroup.queryAt(urls.get(name)!, text)
+    const startSplit = (from: string, to: string, copyUrl: string) =>
+      Program.start("rookery", ["datacenters", "split", to, "--database", copyUrl], envOf(from))
+    /** Starts both halves after a split. The new one finds its database in its `cell.env`. */
+    const startHalves = (from: string, to: string, copyUrl: string) =>
+      Effect.tap(start(from, to), () => Effect.sync(() => urls.set(to, copyUrl)))
+    return {
+      folder,
+      fronts,
+      envOf,
+      run,
+      start,
+      stop,
+      query,
+      startSplit,
+      startHalves,
+      /** Adds empty cells to the server `a`, which runs. */
+      grow: Effect.fnUntraced(function*(...names: ReadonlyArray<string>) {
+        for (const name of names) {
+          yield* run("a", ["datacenters", "grow", name])
+          urls.set(name, yield* TestCluster.database(inject("postgresUrl")))
+        }
+        yield* Effect.andThen(stop("a"), start("a", ...names))
+        for (const name of names) yield* running.get(name)!.says(/this cell has caught up/, 240_000)
+      }),
+      /** Splits a cell that runs, and starts both halves. Returns the command's output. */
+      split: Effect.fnUntraced(function*(from: string, to: string, copyUrl: string, whileHeld = Effect.void) {
+        const command = yield* startSplit(from, to, copyUrl)
+        yield* command.says(/Stop all processes/, 240_000)
+        yield* Effect.andThen(whileHeld, stop(from))
+        const { code, output } = yield* command.ended
+        assert.strictEqual(code, 0, output)
+        yield* startHalves(from, to, copyUrl)
+        return output
+      }),
+      /** The name of the cell that owns an id, by the topology's file. */
+      ownerOf: (id: string): string => {
+        const { datacenters } = JSON.parse(readFileSync(join(folder, "site/topology.json"), "utf8"))
+        return datacenters[Datacenters.ownerOf(Datacenters.make(datacenters, "a"), BigInt(id))!].name
+      },
+      awaitSweep: (name: string) =>
+        until(`${name} has swept`, run(name, ["datacenters", "status"]), ({ output }) => !output.includes("sweep"), 240)
+    }
   }
-})
+)
 
 export type Site = Effect.Success<ReturnType<typeof makeSite>>

@@ -35,7 +35,7 @@ it.live("logins, cursors, keys and writes outlast two splits, while the other ce
   Effect.gen(function*() {
     const { standby, standbyUrl, url } = yield* Splitting.withStandby
     const outside = yield* makeOutside
-    const site = yield* Splitting.makeSite(url, outside.settings)
+    const site = yield* Splitting.makeSite(url, outside.settings, ["a", "c"])
     yield* site.start("a")
     const members = yield* makeMembers(site, outside)
     const { atHome, people, through } = members

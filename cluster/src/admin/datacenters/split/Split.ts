@@ -167,7 +167,7 @@ const open = Effect.fnUntraced(function*(work: Work, seal: Seal.Seal, layout: Gr
   yield* GossipStore.enable(halfOf(layout, seal.from, to).datacenters)
   if (copy.kind !== "folder") yield* Copy.within(copy)(requireNewHalf(seal))
   const grown = yield* Files.writeAll(configuration, layout, copy.kind === "folder" ? undefined : copy.url)
-  yield* Effect.forEach(Texts.ofTopology(grown, to, layout.folder), report)
+  yield* Effect.forEach(Texts.ofTopology(grown, to, layout.folder), (text) => report(text))
   yield* awaitNone(work, parties("switch"), patience.operator)
   yield* report("all processes have the new topology")
   yield* awaitNone(work, parties("release"), patience.queues)
@@ -230,7 +230,7 @@ const begin = Effect.fnUntraced(function*(work: Work, wanted: Wanted, earlier: S
   const grown = yield* layOut(work, wanted)
   const layout = yield* withParties((parties) => check(work, grown, parties))
   yield* Files.writeLinks(layout)
-  yield* Effect.forEach(Texts.ofLinkFiles(layout), report)
+  yield* Effect.forEach(Texts.ofLinkFiles(layout), (text) => report(text))
   // The links are opened again, since a NATS server that this command starts reads its files only once.
   yield* withParties((parties) => awaitNone(work, parties("link"), patience.operator))
   const plan = JSON.parse(JSON.stringify(layout))
