@@ -57,8 +57,8 @@ describe("a topology file", () => {
     expect(await reasonFor(fileWith(topology.replace(from, to)))).toMatch(reason)
   })
 
-  it.each<[object, RegExp | undefined]>([
-    [{}, undefined],
+  it.each<[object, RegExp]>([
+    [{}, /^$/],
     [{ site: "other" }, /must be split from an earlier cell of its site/],
     [{ machines: { first: 80, last: 96 } }, /at most 16 numbers/],
     [{ splitFrom: { name: "b", machines: [{ first: 80, last: 80 }] } }, /must be split from an earlier cell/],
@@ -72,9 +72,7 @@ describe("a topology file", () => {
       fronts: [`http://${name}`]
     })
     const half = { ...cell("b", 80, 95), splitFrom: { name: "a", machines: [{ first: 48, last: 79 }] }, ...change }
-    expect(Topology.conflict({ datacenters: [cell("a", 0, 79), half] })).toEqual(
-      reason && expect.stringMatching(reason)
-    )
+    expect(Topology.conflict({ datacenters: [cell("a", 0, 79), half] }) ?? "").toMatch(reason)
   })
 
   it("may have other keys, which get one warning", async () => {

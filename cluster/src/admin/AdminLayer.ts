@@ -1,7 +1,7 @@
 /** Provides the stores and the id source for an operator's command. */
 import { type Configuration, load } from "@rookery/config/Load"
-import * as Seal from "@rookery/datacenters/split/Seal"
 import * as Logs from "@rookery/observe/Logs"
+import * as Seal from "@rookery/store/cluster/SplitSeal"
 import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
 import * as LeasedIds from "@rookery/store/ids/LeasedIds"

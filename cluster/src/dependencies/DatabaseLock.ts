@@ -2,8 +2,8 @@
  * Makes sure that a database serves either a single process or a cluster, never both. Otherwise each would act as the
  * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
-import * as Seal from "@rookery/datacenters/split/Seal"
 import * as Jobs from "@rookery/observe/Jobs"
+import * as Seal from "@rookery/store/cluster/SplitSeal"
 import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
 import { sharedHolder } from "@rookery/store/ids/MachineRanges"

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as Seal from "@rookery/datacenters/split/Seal"
+import * as Seal from "@rookery/store/cluster/SplitSeal"
 import * as Client from "@rookery/store/db/Client"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Deferred, Effect, Fiber, Layer, Redacted, Schedule } from "effect"

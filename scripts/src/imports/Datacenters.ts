@@ -25,6 +25,7 @@ const MAY_KNOW = [
   "cluster/src/admin/datacenters/Rejoin.ts",
   "cluster/src/admin/datacenters/RejoinReport.ts",
   "cluster/src/admin/datacenters/LinkStatus.ts",
+  "cluster/src/admin/datacenters/split/",
   "cluster/src/admin/TopologyReport.ts",
   "cluster/src/backup/site/",
   "cluster/src/commands/Datacenters.ts",

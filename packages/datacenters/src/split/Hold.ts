@@ -85,5 +85,3 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       }))
   }
 })
-
-export type Hold = Effect.Success<typeof make>

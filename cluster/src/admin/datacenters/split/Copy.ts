@@ -1,9 +1,9 @@
 /** The copy of a cell's database that becomes the new cell: a standby, a database on the same server, or a copied folder. */
 import type { Configuration } from "@rookery/config/Load"
-import * as Seal from "@rookery/datacenters/split/Seal"
 import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { quoted } from "@rookery/store/backup/Layout"
+import * as Seal from "@rookery/store/cluster/SplitSeal"
 import { Effect, Result } from "effect"
 import { SqlClient } from "effect/sql"
 import { execFile } from "node:child_process"
@@ -123,7 +123,11 @@ export const obstacles = Effect.fnUntraced(function*(copy: Copy) {
 
 const flush = async (path: string): Promise<void> => {
   const file = await open(path)
-  await file.sync().finally(() => file.close())
+  try {
+    await file.sync()
+  } finally {
+    await file.close()
+  }
 }
 
 /** Postgres trusts a data folder that was shut down in order, so the copy must be on the disk before it gets its name. */

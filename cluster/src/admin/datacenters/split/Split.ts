@@ -9,9 +9,9 @@ import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
 import { convertHalf } from "@rookery/datacenters/split/data/Convert"
 import * as Plan from "@rookery/datacenters/split/data/Plan"
 import * as Hold from "@rookery/datacenters/split/Hold"
-import * as Seal from "@rookery/datacenters/split/Seal"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as BackupServer from "@rookery/store/backup/BackupServer"
+import * as Seal from "@rookery/store/cluster/SplitSeal"
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomUUID } from "node:crypto"
@@ -304,7 +304,7 @@ export const split = Effect.fnUntraced(function*(wanted: Wanted, report: Report)
 })
 
 export const cancel = Effect.fnUntraced(function*(to: string, report: Report) {
-  if (!Schema.is(TopologyFile.Name)(to)) return yield* refuse(`"${to}" cannot be the name of a cell`)
+  if (!Schema.is(TopologyFile.Name)(to)) return yield* refuse("the name of a cell has 1 to 32 letters, digits, - or _")
   const configuration = yield* load
   const folder = Files.folderOf(configuration)
   const discardCopy = configuration.databaseUrl === undefined

@@ -1,7 +1,7 @@
 /** How far the latest split of a cell has got. Until it is `open`, the record keeps servers and commands off the database. */
-import * as SplitSettings from "@rookery/store/cluster/SplitSettings"
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
+import * as SplitSettings from "./SplitSettings.ts"
 
 /**
  * - `sealed`: nothing new can start on the database.
