@@ -5,6 +5,7 @@ import m0185_ended_relations from "./0185_ended_relations.ts"
 import m0186_left_chats from "./0186_left_chats.ts"
 import m0187_audiences from "./0187_audiences.ts"
 import m0188_split_sweep from "./0188_split_sweep.ts"
+import m0189_bloated_partitions from "./0189_bloated_partitions.ts"
 import m0194_app_groups from "./0194_app_groups.ts"
 import m0200_functions from "./0200_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
@@ -299,6 +300,7 @@ export const migrations = {
   "0186_left_chats": m0186_left_chats,
   "0187_audiences": m0187_audiences,
   "0188_split_sweep": m0188_split_sweep,
+  "0189_bloated_partitions": m0189_bloated_partitions,
   "0194_app_groups": m0194_app_groups,
   "0200_functions": m0200_functions
 }

@@ -11,7 +11,7 @@ import { maintenanceLock } from "../db/Partitions.ts"
 import { StoreError } from "../StoreError.ts"
 import { deleteArchivedHistories, removeOutdatedTexts } from "./Cleanup.ts"
 import { begin, fill } from "./Fill.ts"
-import { type Part, partitionInProgress, waitingPartitions } from "./Partitions.ts"
+import { nextBloated, type Part, partitionInProgress, waitingPartitions } from "./Partitions.ts"
 import { copyChanges, indexStatements, swap } from "./Swap.ts"
 
 export type StepName = "begun" | "copied" | "indexed" | "swapped" | "held up" | "tidied"
@@ -61,9 +61,10 @@ const prepare = (sql: SqlClient.SqlClient, before: bigint): Effect.Effect<Prepar
 
 const next = (sql: SqlClient.SqlClient, before: bigint): Effect.Effect<Step, SqlError.SqlError> =>
   Effect.gen(function*() {
-    const [partition] = yield* waitingPartitions(sql, before)
+    const [old] = yield* waitingPartitions(sql, before)
+    const partition = old ?? (yield* nextBloated(sql))
     if (partition === undefined) return { did: "idle" }
-    yield* begin(sql, partition)
+    yield* begin(sql, partition, old === undefined)
     return about("begun", (yield* partitionInProgress(sql))!)
   })
 

@@ -7,7 +7,13 @@ export const archiveTables: Tables = {
     bound: "calendar",
     split: "both",
     technical: `id name from_id to_id live copied_to tidied_to posts_total posts packed bytes_before bytes_after
-      started_at finished_at`
+      started_at finished_at is_rewrite`
+  },
+  bloated_partitions: {
+    purpose: "Months of posts that a split has thinned out. New posts never fill that space, so each is rewritten.",
+    bound: "queue",
+    split: "both",
+    technical: "name"
   },
   past_chunks: {
     purpose: "The compressed texts of archived posts.",

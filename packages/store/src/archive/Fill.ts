@@ -25,7 +25,7 @@ const chunkBytesMax = 64 * 1024
  * Starts to archive a partition. Creating the trigger needs a moment without writes to this month. Fails if there is
  * none in time, and the caller tries again later.
  */
-export const begin = (sql: SqlClient.SqlClient, partition: Partition) =>
+export const begin = (sql: SqlClient.SqlClient, partition: Partition, isRewrite: boolean) =>
   Effect.gen(function*() {
     const { fromId, name, toId } = partition
     yield* sql.unsafe(`SET LOCAL lock_timeout = ${lockMillis}`)
@@ -43,8 +43,9 @@ export const begin = (sql: SqlClient.SqlClient, partition: Partition) =>
         })
       )`)
     yield* sql`
-      INSERT INTO past_parts (name, from_id, to_id, copied_to, tidied_to, posts_total)
-      SELECT ${name}, ${fromId}, ${toId}, ${fromId}, ${fromId}, greatest(reltuples, 0)::bigint FROM pg_class
+      INSERT INTO past_parts (name, from_id, to_id, copied_to, tidied_to, posts_total, is_rewrite)
+      SELECT ${name}, ${fromId}, ${toId}, ${fromId}, ${fromId}, greatest(reltuples, 0)::bigint, ${isRewrite}::boolean
+      FROM pg_class
       WHERE oid = ${name}::text::regclass`
   })
 
@@ -65,7 +66,7 @@ interface Row {
 }
 
 const nextRows = (sql: SqlClient.SqlClient, part: Part) => sql<Row>`
-    SELECT id, text, spoiler, media, ${sql.literal(packable)} AS packed, (
+    SELECT id, text, spoiler, media, ${sql.literal(part.isRewrite ? "false" : packable)} AS packed, (
       SELECT json_agg(to_jsonb(e) - 'post_id' ORDER BY version) FROM post_edits e WHERE post_id = o.id
     ) AS edits
     FROM ${sql.literal(part.name)} o WHERE id > ${part.copiedTo} ORDER BY id LIMIT ${batchMax}`
@@ -142,7 +143,9 @@ export const fill = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<boolea
     const names = yield* columns(sql)
     yield* sql`
       INSERT INTO ${sql.literal(`${copyOf(part)} (${names.join(", ")})`)}
-      SELECT ${sql.literal(names.map((name) => narrowed[name] ?? name).join(", "))} FROM ${sql.literal(part.name)}
+      SELECT ${sql.literal(names.map((name) => part.isRewrite ? name : narrowed[name] ?? name).join(", "))} FROM ${
+        sql.literal(part.name)
+      }
       WHERE id > ${part.copiedTo} AND id <= ${last.id} ORDER BY id`
     yield* sql`
       UPDATE past_parts SET copied_to = ${last.id}, posts = posts + ${rows.length}::int,

@@ -1,5 +1,6 @@
 /** The partitions of `posts`, and the partition that is being archived. */
-import { Effect } from "effect"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 
 /** Holds ids from `fromId` (inclusive) to `toId` (exclusive). */
@@ -12,6 +13,8 @@ export interface Partition {
 export interface Part extends Partition {
   readonly id: number
   readonly copiedTo: bigint
+  /** The rows are copied as they are, only to free space. */
+  readonly isRewrite: boolean
   /** Number of posts in the partition at the start, and how many are copied. For the progress display. */
   readonly total: bigint
   readonly posts: bigint
@@ -53,10 +56,24 @@ export const waitingPartitions = (
     )
   })
 
+/** Returns a bloated partition that gets no more new posts. */
+export const nextBloated = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const bloated = new Set((yield* sql<{ name: string }>`SELECT name FROM bloated_partitions`).map(({ name }) => name))
+  if (bloated.size === 0) return undefined
+  const now = Snowflake.floorAt(yield* Clock.currentTimeMillis)
+  return (yield* partitions(sql)).find(({ name, toId }) => toId <= now && bloated.has(name))
+})
+
+/** Queues the partitions that have been in use, after many of their rows were deleted. */
+export const markBloated = (sql: SqlClient.SqlClient) => sql`
+    INSERT INTO bloated_partitions SELECT inhrelid::regclass::text FROM pg_inherits
+    WHERE inhparent = 'posts'::regclass AND pg_relation_size(inhrelid) > 0 ON CONFLICT DO NOTHING`
+
 export const partitionInProgress = (sql: SqlClient.SqlClient): Effect.Effect<Part | undefined, SqlError.SqlError> =>
   Effect.map(
     sql<Part>`
-      SELECT id, name, from_id AS "fromId", to_id AS "toId", copied_to AS "copiedTo", posts_total AS total, posts
+      SELECT id, name, from_id AS "fromId", to_id AS "toId", copied_to AS "copiedTo", posts_total AS total, posts,
+        is_rewrite AS "isRewrite"
       FROM past_parts WHERE NOT live`,
     ([row]) => row
   )

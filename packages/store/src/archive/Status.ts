@@ -27,7 +27,7 @@ export interface Status {
 const parts = Effect.flatMap(SqlClient.SqlClient, (sql) => sql<PartStatus>`
     SELECT name, posts::float8 AS posts, packed::float8 AS packed, bytes_before::float8 AS "bytesBefore",
       bytes_after::float8 AS "bytesAfter", live
-    FROM past_parts ORDER BY from_id`)
+    FROM past_parts WHERE NOT is_rewrite ORDER BY from_id`)
 
 /** Reports on partitions that are entirely below `before`. */
 export const status = (before: bigint): Effect.Effect<Status, StoreError, SqlClient.SqlClient> =>

@@ -74,7 +74,10 @@ const exchange = (sql: SqlClient.SqlClient, part: Part) =>
     yield* sql.unsafe(`ALTER TABLE posts ATTACH PARTITION ${copy} FOR VALUES ${boundsOf(part)}`)
     yield* sql.unsafe(`ALTER TABLE ${copy} DROP CONSTRAINT within`)
     yield* sql.unsafe(`ALTER TABLE ${copy} RENAME TO ${part.name}`)
-    yield* sql`UPDATE past_parts SET live = true, finished_at = now() WHERE id = ${part.id}::int`
+    yield* sql`DELETE FROM bloated_partitions WHERE name = ${part.name}`
+    yield* part.isRewrite
+      ? sql`DELETE FROM past_parts WHERE id = ${part.id}::int`
+      : sql`UPDATE past_parts SET live = true, finished_at = now() WHERE id = ${part.id}::int`
   })
 
 /**

@@ -485,6 +485,12 @@ CREATE TABLE backup_schedule (
 ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_pkey PRIMARY KEY (single);
 ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_single_check CHECK (single);
 
+-- Months of posts that a split has thinned out. New posts never fill that space, so each is rewritten.
+CREATE TABLE bloated_partitions (
+  name text NOT NULL
+);
+ALTER TABLE bloated_partitions ADD CONSTRAINT bloated_partitions_pkey PRIMARY KEY (name);
+
 -- Blocks, and the bans of groups.
 CREATE TABLE blocks (
   account bigint NOT NULL,
@@ -1808,9 +1814,9 @@ CREATE TABLE past_parts (
   bytes_before bigint DEFAULT 0 NOT NULL,
   bytes_after bigint DEFAULT 0 NOT NULL,
   started_at timestamp with time zone DEFAULT now() NOT NULL,
-  finished_at timestamp with time zone
+  finished_at timestamp with time zone,
+  is_rewrite boolean DEFAULT false NOT NULL
 );
-ALTER TABLE past_parts ADD CONSTRAINT past_parts_name_key UNIQUE (name);
 ALTER TABLE past_parts ADD CONSTRAINT past_parts_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX past_parts_filled ON past_parts USING btree ((true)) WHERE NOT live;
 CREATE UNIQUE INDEX past_parts_live ON past_parts USING btree (from_id) WHERE live;
