@@ -1,6 +1,5 @@
 /** `rookery counters …` */
-import { sweepProgress } from "@rookery/datacenters/split/data/Progress"
-import { checkCounters } from "@rookery/store/db/CounterRepair"
+import { awaitsSweep, checkCounters } from "@rookery/store/db/CounterRepair"
 import { Console, Effect, Stream } from "effect"
 import { Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"
@@ -11,7 +10,7 @@ import { withSteps } from "../admin/ProgressBar.ts"
 const SHOWN_MAX = 50
 
 const run = Effect.fnUntraced(function*(repair: boolean) {
-  if ((yield* sweepProgress) !== undefined) {
+  if (yield* awaitsSweep) {
     return yield* new AdminError({
       message:
         "the sweep after a split is still separating the counters: wait until `rookery datacenters status` shows no sweep"

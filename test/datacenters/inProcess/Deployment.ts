@@ -280,7 +280,7 @@ export const make = (options: Options) =>
       (name, i) => makeOne(plan, name, i)
     )
     const scope = yield* Effect.scope
-    const startLast = Effect.fnUntraced(function*(databaseUrl?: string) {
+    const startLast = Effect.fnUntraced(function*(databaseUrl: string | undefined) {
       const number = plan.count - 1
       const entries = topology(plan)
       for (const { name, run, running } of all.filter((one) => one.running() !== undefined)) {
@@ -289,8 +289,8 @@ export const make = (options: Options) =>
       }
       all.push(yield* makeOne(plan, names[number]!, number, databaseUrl))
       return all[number]!
-    }, Scope.provide(scope))
-    const addCell = Effect.suspend(() => (plan.count++, startLast()))
+    }, (effect) => Scope.provide(effect, scope))
+    const addCell = Effect.suspend(() => (plan.count++, startLast(undefined)))
     const split: Deployment["split"] = Effect.fnUntraced(function*(whole, machines) {
       const [from, to] = [whole.name, names[plan.count]!]
       const thirds = all.filter((one) => one !== whole)

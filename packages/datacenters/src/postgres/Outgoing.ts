@@ -11,7 +11,7 @@ import { batchChangesMax, type GossipBatch } from "../gossip/GossipTypes.ts"
 import { kinds } from "../messages/ReplicatedChange.ts"
 import { sendsCounts } from "../rows/Retention.ts"
 import { recountOwnShare } from "../split/data/Counters.ts"
-import { otherHalf } from "../split/data/SweepState.ts"
+import { otherHalfInCounters } from "../split/data/SweepState.ts"
 import * as Hold from "../split/Hold.ts"
 import { renewPolls } from "./ApplyPolls.ts"
 import { changeOf, lastKind, marks, type Settings, type StoredChange } from "./Settings.ts"
@@ -102,7 +102,7 @@ export const backlog = (sql: SqlClient.SqlClient) =>
 const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
     const marked = yield* sql<{ key: bigint; otherHalf: number | null }>`
-      SELECT key, ${sql.literal(otherHalf)} AS "otherHalf" FROM gossip_marks
+      SELECT key, ${sql.literal(otherHalfInCounters)} AS "otherHalf" FROM gossip_marks
       WHERE kind = ${inline(marks.post)} ORDER BY key LIMIT ${limit}`
     if (marked.length === 0) return 0
     const ids = int8s(marked.map((mark) => mark.key))

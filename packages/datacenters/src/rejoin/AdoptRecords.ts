@@ -9,6 +9,7 @@ import { edges } from "../postgres/ApplyEdges.ts"
 import { polls } from "../postgres/ApplyPolls.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
 import { marks } from "../postgres/Settings.ts"
+import * as Settle from "../split/data/Settle.ts"
 
 const versionsOf = (copies: ReadonlyArray<{ readonly version: number }>) =>
   int8s(copies.map(({ version }) => BigInt(version)))
@@ -70,6 +71,7 @@ const accountCounts = (sql: SqlClient.SqlClient, copies: ChangeSet["AccountCount
 
 /** Adopts the copies that are newer than the records here. All their accounts must exist. */
 export const adoptRecords = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, own: number, copies: ChangeSet) {
+  yield* Settle.beforeAdopting(sql, copies)
   // A relation results from its records in the same way, whichever datacenter wrote them.
   yield* edges(sql, { ...copies, Like: [] })
   yield* polls(sql, copies.Poll)

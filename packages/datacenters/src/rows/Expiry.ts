@@ -10,7 +10,6 @@ import { notificationKind } from "@rookery/store/notifications/NotificationWrite
 import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { GossipContext } from "../gossip/GossipContext.ts"
 import { marks } from "../postgres/Settings.ts"
 import * as ExpiredPosts from "./ExpiredPosts.ts"
 import * as Retention from "./Retention.ts"
@@ -122,11 +121,17 @@ export const expireNow = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, m
   yield* drain
 })
 
+/** As in `GossipSettings`. */
+interface Settings {
+  readonly rowMillis: number | undefined
+  readonly sweepMillis: number
+}
+
 /**
  * Makes the datacenter sparse if the settings say so. Must run before this datacenter reports its needs to the other
  * datacenters.
  */
-export const start = Effect.fnUntraced(function*({ settings: { rowMillis, sweepMillis } }: GossipContext) {
+export const start = Effect.fnUntraced(function*({ rowMillis, sweepMillis }: Settings) {
   const sql = yield* SqlClient.SqlClient
   yield* Retention.raise(sql, rowMillis)
   const round = Effect.gen(function*() {

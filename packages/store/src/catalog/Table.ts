@@ -65,7 +65,7 @@ type Bound =
 /** What the split of a cell does with a table's rows (packages/datacenters/src/split/data/). Both halves begin with all. */
 export type Split =
   | "both"
-  /** The new half starts without the rows. */
+  /** The new half starts without the rows. Right for counts that reads add up over all cells. */
   | "stays"
   /**
    * A row goes to each half that owns one of these ids, which are SQL. A row without such a half stays. The others are
@@ -73,7 +73,7 @@ export type Split =
    * or job may act on the other half's rows.
    */
   | { readonly by: ReadonlyArray<string>; readonly inSweep?: true }
-  /** The split has code for the table. */
+  /** The split has code for the table, or its rows go with those of `posts`. */
   | "converted"
 
 export interface PersonalColumns {

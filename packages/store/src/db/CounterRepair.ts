@@ -34,8 +34,9 @@ const elsewhere = (column: string): string => `(
 const openPosts = `posts p WHERE p.deleted_at IS NULL AND ${isOpen("p")} AND ${isOwnRow}`
 const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
 /** Comments and replies in a private group count, since all who see the post see the replies. */
-const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)
+export const isCountedReply = `p.reply_to = i.id AND p.deleted_at IS NULL
   AND (${isOpen("p")} OR ${isInGroup("p")} OR ${isComment("p")})`
+const countedReplies = `posts p WHERE ${isCountedReply} AND NOT is_remote(p.id)`
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
 
 /** SQL for what the people of this datacenter have added to the counters of the post `i.id`. */
@@ -168,6 +169,12 @@ const correct = (sql: SqlClient.SqlClient, { columns, isSparse, key, table }: Co
       id
     ])
   }))
+
+/** Whether the sweep after a split is under way. Until it has ended, the rows do not tell the right counters. */
+export const awaitsSweep = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.map(sql`SELECT FROM split_sweep`, (rows) => rows.length > 0)
+)
 
 /** Checks all counters. With `repair`, the counters that a step reports are already corrected. */
 export const checkCounters = (

@@ -16,7 +16,7 @@ import { sweepGroups } from "../groups/GroupSweep.ts"
 import * as ImportantPosts from "../groups/ImportantPosts.ts"
 import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
-import { sweepLinks } from "../links/LinkStore.ts"
+import { releaseSharedPictures, sweepLinks } from "../links/LinkStore.ts"
 import { sweepPlaces } from "../logIn/KnownPlaces.ts"
 import { sweepPending } from "../logIn/PendingLogins.ts"
 import { sweepMails } from "../mail/MailStore.ts"
@@ -234,6 +234,7 @@ export const sweep = (
   yield* drainRecent(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
   yield* drainRecent(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))
   yield* drainRecent(operation("sweep.links", sweepLinks(sql, rowsPerStep)))
+  yield* drain(operation("sweep.sharedPictures", releaseSharedPictures(sql)))
   yield* drainOld(operation("sweep.oldDeliveries", WebhookSweep.sweepOld(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.surplusDeliveries", WebhookSweep.sweepSurplus(sql, 10 * rowsPerStep)))
   yield* attempt(operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql)))

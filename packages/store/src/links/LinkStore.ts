@@ -7,6 +7,7 @@ import type { Preview } from "@rookery/domain/links/Card"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
+import { inSlice } from "../db/Slices.ts"
 import { int8s, operation, operations, type Stored } from "../db/Statement.ts"
 import { purposes } from "../media/MediaRows.ts"
 
@@ -37,6 +38,28 @@ export const sweepLinks = (sql: SqlClient.SqlClient, limit: number): Effect.Effe
       ) SELECT * FROM jobs UNION ALL SELECT * FROM pages`,
     (rows) => rows.length
   )
+
+/**
+ * After a split, the old half keeps the pictures of the other half's previews. Their posts have no card here, so the trigger
+ * `card_changed` does not release a picture when its post is deleted.
+ */
+export const releaseSharedPictures = (sql: SqlClient.SqlClient): Effect.Effect<number, SqlError.SqlError> =>
+  inSlice(sql, "card_pictures", (slice) =>
+    sql.withTransaction(Effect.gen(function*() {
+      const released = yield* sql<{ picture: bigint }>`
+        DELETE FROM card_pictures WHERE ctid = ANY(ARRAY(
+          SELECT ctid FROM ${slice} c
+          WHERE is_remote(post_id) AND EXISTS (SELECT FROM post_by_id(c.post_id) WHERE deleted_at IS NOT NULL)
+        )) RETURNING picture`
+      if (released.length === 0) return 0
+      const pictures = int8s(released.map(({ picture }) => picture))
+      // The next statement must see a post that has taken the picture meanwhile.
+      yield* sql`SELECT FROM media WHERE id = ANY(${pictures}) ORDER BY id FOR UPDATE`
+      yield* sql`
+        UPDATE media m SET expires_at = now() + interval '1 day'
+        WHERE id = ANY(${pictures}) AND expires_at IS NULL AND NOT EXISTS (SELECT FROM card_pictures WHERE picture = m.id OFFSET 0)`
+      return released.length
+    })))
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const after = (millis: number) => Claims.after(sql, millis)

@@ -47,7 +47,7 @@ export const postTables: Tables = {
     keptUnder: { post_id: "counters" },
     technical: "post_id likes reposts replies bookmarks pinned private_reposts polled reactions"
   },
-  post_views: { purpose: "The view count of a post.", bound: "forGood", split: "both", technical: "post_id views" },
+  post_views: { purpose: "The view count of a post.", bound: "forGood", split: "stays", technical: "post_id views" },
   post_mentions: {
     purpose: "Posts by mentioned person.",
     bound: "content",

@@ -55,7 +55,7 @@ export const relationTables: Tables = {
   ended_relations: {
     purpose: "Blocks, ended follows and revoked quotes of what is deleted, which hold if it is brought back.",
     bound: "forGood",
-    split: "both",
+    split: { by: ["subject", "target"] },
     erasure: { keptAs: "blocks, bans, ended follows and revoked quotes" },
     keptUnder: { subject: "ended relations" },
     technical: "subject target kind"

@@ -17,6 +17,10 @@ interface Wanted {
 /** The reader's posts in a group count as their own. */
 const ofGroup = `f.is_group AND ${groupOf("p")} = f.account AND p.author <> i.reader`
 
+/** Until the sweep after a split has reached the other half's posts, the index of withheld remote posts lacks them. */
+const unsweptReachesFollowers = `CASE WHEN (SELECT other FROM split_sweep) = home_of(f.account)
+  THEN (SELECT ${reachesFollowers("unswept")} FROM post_by_id(p.id) unswept) ELSE true END`
+
 /**
  * Joins the newest `entriesMax` + 1 entries of `i.reader` as `found`. It first takes a sample: a few posts of each
  * followee. The window cannot reach further back than the newest entries of the sample do. It then reads more posts
@@ -33,7 +37,7 @@ export const join = (sql: SqlClient.SqlClient, { entriesMax, from, perAuthorMax 
     const own = ofPerson(sql.literal(reachesFollowers("p")))
     // The index with a remote author's posts does not tell their audience, and reading the rows would take a page each.
     const withheld = ids(sql.literal(`p.author = f.account AND ${isRemoteAndNotForFollowers}`), bounds)
-    const remote = ofPerson(sql`p.id NOT IN (${withheld})`)
+    const remote = ofPerson(sql`p.id NOT IN (${withheld}) AND ${sql.literal(unsweptReachesFollowers)}`)
     return sql`(${ofAuthor(sql, sql`f.account`, own, remote)} UNION ALL ${posts(sql.literal(ofGroup), bounds, limit)})`
   }
   const sampled = "p.id BETWEEN i.since AND plan.newest"

@@ -15,7 +15,7 @@ import { kinds, verdicts } from "../../messages/ReplicatedChange.ts"
 import { argumentsOf } from "../../postgres/MachineNumbers.ts"
 import * as OptionTables from "../../restrictions/OptionTables.ts"
 import * as Rules from "./Rules.ts"
-import { withoutTimeLimit, withoutTriggers } from "./SweepState.ts"
+import { firstStep, withoutTimeLimit, withoutTriggers } from "./SweepState.ts"
 
 export interface Half {
   /** The topology after the split, as this half sees it. */
@@ -40,7 +40,7 @@ const saveTopology = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { dat
   yield* sql`UPDATE gossip_datacenters SET gets_all_counts = false WHERE number IN (${own}, ${other})`
 })
 
-/** The new half keeps only its account machines. Their high water keeps new ids above all that the cell has made. */
+/** The new half leases other numbers for its processes. The high water of its account machines keeps new ids above all that the cell has made. */
 const saveLeases = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { datacenters, isNew }: Half) {
   const isOwn = sql`(${int2s([...datacenters.machineOwners])})[machine + 1] = ${datacenters.own}::smallint`
   if (isNew) {
@@ -65,7 +65,7 @@ const linkHalves = ({ other }: Half): ReadonlyArray<string> => [
   `INSERT INTO cluster_settings VALUES ('${OptionTables.copiedSetting}', 'true') ON CONFLICT DO NOTHING`,
   // The records that both halves derive have the version 1, so every change needs a higher one.
   "SELECT nextval('gossip_versions')",
-  `INSERT INTO split_sweep (other, last_version, step) VALUES (${other}, nextval('gossip_versions'), '')`
+  `INSERT INTO split_sweep (other, last_version, step) VALUES (${other}, nextval('gossip_versions'), '${firstStep}')`
 ]
 
 /** The accounts of an app are now in both halves. Both write the same rows, which the other datacenters copy. */
@@ -79,7 +79,7 @@ const spreadApps = ({ datacenters: { own }, isNew, other }: Half): ReadonlyArray
 
 const byCatalog = (rules: ReadonlyArray<Rules.Rule>, { isNew, other }: Half): ReadonlyArray<string> =>
   rules.flatMap(({ split, table }) => {
-    if (split === "stays") return isNew ? [`DELETE FROM ${table}`] : []
+    if (split === "stays") return isNew ? [`TRUNCATE ${table}`] : []
     if (typeof split !== "object" || split.inSweep === true) return []
     return [`DELETE FROM ${table} WHERE ${Rules.leaves(split.by, other)}`]
   })
@@ -111,7 +111,7 @@ const forBothHalves = [taskKinds.Fanout, taskKinds.Removed, taskKinds.Edited, ta
 
 const queues = ({ isNew }: Half): ReadonlyArray<string> => [
   `DELETE FROM outbox WHERE is_remote(owner) AND kind NOT IN (${forBothHalves.join()})`,
-  // The key is the id of the record's owner, except in a report of counters, which is that of the old cell.
+  // A change goes with the owner of its key. Reports of counters stay in the old half, since they carry its share.
   `DELETE FROM gossip_outbox WHERE CASE kind WHEN ${kinds.Counts} THEN ${isNew} ELSE is_remote(key) END`,
   "DELETE FROM unapplied_access_changes u USING access_changes c WHERE c.id = u.id AND is_remote(c.target)"
 ]

@@ -2,7 +2,8 @@
  * Separates the counters of a split cell. At the cut, both halves have counted the people of both. Each function here is
  * idempotent, and needs the caller's transaction.
  */
-import { ownShare } from "@rookery/store/db/CounterRepair"
+import { isCountedReply, ownShare } from "@rookery/store/db/CounterRepair"
+import { hasRow } from "@rookery/store/db/Lookups"
 import { int8s, type Sql } from "@rookery/store/db/Statement"
 import * as ReactionSql from "@rookery/store/reactions/ReactionSql"
 import { Effect } from "effect"
@@ -17,6 +18,13 @@ const lockPosts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
 const thirdReports = (other: number): string => `LATERAL (
   SELECT coalesce(sum(likes), 0) AS likes, coalesce(sum(reposts), 0) AS reposts, coalesce(sum(replies), 0) AS replies
   FROM post_counts_elsewhere WHERE post_id = i.id AND datacenter NOT IN (own_datacenter(), ${other}))`
+
+/**
+ * Condition: the other half has replied to the post `i.id` or reposted it. The rest of a counter that has drifted would be
+ * booked as a report that never comes, and no like of the other half would count again.
+ */
+const mustReport = (other: number): string => `(${hasRow("posts p", `${isCountedReply} AND home_of(p.id) = ${other}`)}
+    OR ${hasRow("reposts", `post_id = i.id AND NOT private AND home_of(account) = ${other}`)})`
 
 /**
  * For posts of this half: books the rest of each total as a report of the other half, with the version 0. A real report
@@ -45,7 +53,9 @@ export const bookOtherShare = (
       SELECT id, ${other}, 0, likes - ${ownShare.likes} - (
         SELECT count(*) FROM remote_likes l
         WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted AND home_of(l.account) <> ${other}
-      ), reposts, replies FROM rest i WHERE $2::boolean OR is_outdated OR (reposts, replies) <> (0, 0)
+      ), reposts, replies FROM rest i WHERE $2::boolean OR is_outdated OR (reposts, replies) <> (0, 0) AND ${
+        mustReport(other)
+      }
       ON CONFLICT (post_id, datacenter) DO UPDATE SET (version, likes, reposts, replies, reactions) =
         (0, excluded.likes, excluded.reposts, excluded.replies, NULL)
       RETURNING post_id
@@ -88,7 +98,7 @@ export const recountOwnShare = Effect.fnUntraced(
   }
 )
 
-/** For posts of either kind. */
+/** Separates the counters of own and remote posts. */
 export const separate = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, other: number, ids: ReadonlyArray<bigint>) {
     yield* recountOwnShare(sql, other, ids)

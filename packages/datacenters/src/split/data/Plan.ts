@@ -35,8 +35,6 @@ interface Group {
   readonly accounts: number
   /** Live posts. */
   readonly posts: number
-  /** Posts, tombstones and uploads. */
-  readonly rows: number
 }
 
 /** Reads all accounts, posts and uploads once. */
@@ -45,7 +43,7 @@ const scan = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Group>> =>
     withoutTimeLimit(sql),
     sql.unsafe<Group>(`
       SELECT ${machineOf("r.id")} AS machine, ${machineOf("r.account")} AS owner, sum(r.accounts)::float8 AS accounts,
-        sum(r.posts)::float8 AS posts, sum(1 - r.accounts)::float8 AS rows
+        sum(r.posts)::float8 AS posts
       FROM (
         SELECT id, id, 1, 0 FROM accounts WHERE NOT remote
         UNION ALL SELECT id, author, 0, (deleted_at IS NULL)::int FROM posts WHERE content <> ${textLocations.remote}
@@ -91,14 +89,6 @@ export const planHalves = Effect.gen(function*() {
   }
   return plan
 })
-
-/** Counts the posts and uploads that would be in another half than their account, if the new half got these machines. */
-export const strandedBy = (machines: ReadonlyArray<number>) =>
-  Effect.map(Effect.flatMap(SqlClient.SqlClient, scan), (groups) =>
-    Numbers.sumAll(
-      groups.filter(({ machine, owner }) => machines.includes(machine) !== machines.includes(owner))
-        .map(({ rows }) => rows)
-    ))
 
 const conditions: ReadonlyArray<readonly [condition: string, obstacle: string]> = [
   ["EXISTS (SELECT FROM split_sweep)", "the sweep after the last split has not ended: wait for it"],

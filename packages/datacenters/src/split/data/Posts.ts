@@ -35,7 +35,7 @@ const loosen = (sql: SqlClient.SqlClient, other: number, ids: ReadonlyArray<bigi
     INSERT INTO past_loose (id) SELECT id FROM posts p
     WHERE id = ANY(${int8s(ids)}) AND content = ${textLocations.archived} AND ${sql.literal(isUnreduced(other))}`
 
-/** Removes the content. A month that is being archived must hear of that, although its trigger is off. */
+/** Removes the content. Triggers are off, so this writes `past_changes` itself for a month that is being archived. */
 export const reduce = (sql: SqlClient.SqlClient, other: number, ids: ReadonlyArray<bigint>): Sql<unknown> =>
   Effect.andThen(
     loosen(sql, other, ids),

@@ -26,8 +26,8 @@ export const read = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Rule>> =>
   })
 
 /**
- * Condition: a row with these ids belongs to the other half alone. The half that stays keeps the rows that neither half
- * owns. A new cell has a higher number than the one that it is split from.
+ * Condition: a row with these ids belongs to the other half alone. Rows that neither half owns stay in the old half,
+ * which has the lower number.
  */
 export const leaves = (ids: ReadonlyArray<string>, other: number): string => {
   const owners = `ARRAY[${ids.map((id) => `home_of(${id})`).join(", ")}]`

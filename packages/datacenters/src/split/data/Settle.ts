@@ -1,5 +1,5 @@
 /** Converts rows that the sweep has not reached yet, before a change of the other half is applied to them. */
-import { int8s } from "@rookery/store/db/Statement"
+import { int8s, type Sql } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { lock, pairsOf } from "../../postgres/ApplyEdges.ts"
@@ -7,7 +7,7 @@ import type { ChangeSet } from "../../postgres/ChangeSet.ts"
 import * as Counters from "./Counters.ts"
 import * as Posts from "./Posts.ts"
 import * as Relations from "./Relations.ts"
-import { withoutTriggers } from "./SweepState.ts"
+import { read, withoutTriggers } from "./SweepState.ts"
 
 const among = (
   sql: SqlClient.SqlClient,
@@ -16,13 +16,20 @@ const among = (
 ) => sql`(${sql.literal(columns)}) IN (
     SELECT * FROM unnest(${int8s(pairs.map(([one]) => one))}, ${int8s(pairs.map(([, two]) => two))}))`
 
+const follows = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, other: number, set: ChangeSet) {
+  const pairs = pairsOf(set)
+  if (pairs.length === 0) return
+  yield* lock(sql, [...new Set(pairs.flat())])
+  yield* Relations.recordFollows(sql, other, among(sql, "follower, followee", pairs))
+})
+
+/** For a rejoin from a backup of an unfinished sweep. Without its record, one side of a follow would end the follow. */
+export const beforeAdopting = (sql: SqlClient.SqlClient, copies: ChangeSet): Sql<void> =>
+  Effect.flatMap(read(sql), (state) => state === undefined ? Effect.void : follows(sql, state.other, copies))
+
 /** Call it in the transaction that applies the changes, before anything else. Most changes need no conversion. */
 export const beforeApplying = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, other: number, set: ChangeSet) {
-  const pairs = pairsOf(set)
-  if (pairs.length > 0) {
-    yield* lock(sql, [...new Set(pairs.flat())])
-    yield* Relations.recordFollows(sql, other, among(sql, "follower, followee", pairs))
-  }
+  yield* follows(sql, other, set)
   if (set.Post.length > 0) {
     const unreduced = yield* Posts.unreducedAmong(sql, other, set.Post.map(({ id }) => id))
     if (unreduced.length > 0) yield* Posts.reduce(sql, other, unreduced.map(({ id }) => id))

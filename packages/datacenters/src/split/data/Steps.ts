@@ -7,6 +7,7 @@ import * as Counters from "./Counters.ts"
 import * as Posts from "./Posts.ts"
 import * as Relations from "./Relations.ts"
 import * as Rules from "./Rules.ts"
+import { firstStep } from "./SweepState.ts"
 
 interface Named {
   /** Stored with the progress, and shown to the operator. */
@@ -17,6 +18,8 @@ interface Named {
 /** Goes through the ids in the column `key`, the newest first. */
 export interface ByKey extends Named {
   readonly key: string
+  /** SQL for the number of rows that `run` counts for an id. */
+  readonly weight: string
   readonly run: (sql: SqlClient.SqlClient, other: number, ids: ReadonlyArray<bigint>) => Sql<unknown>
 }
 
@@ -55,11 +58,18 @@ const shedBookmarks: Relations.Conversion = (sql, _, among) => sql`
 
 /** Counters come first, since people see them. Posts come last, since the other tables say which of them are needed. */
 export const steps: ReadonlyArray<Step> = [
-  { name: "counters of posts", table: "post_counts", key: "post_id", run: Counters.separate },
+  {
+    name: firstStep,
+    table: "post_counts",
+    key: "post_id",
+    weight: "likes + reposts + replies",
+    run: Counters.separate
+  },
   {
     name: "counters of accounts",
     table: "authors",
     key: "account",
+    weight: "followers + followers_elsewhere",
     run: (sql, _, ids) => Counters.recountFollowers(sql, ids)
   },
   { name: "follows between the halves", table: "follows", convert: Relations.recordFollows },
@@ -69,7 +79,7 @@ export const steps: ReadonlyArray<Step> = [
   { name: "bookmarks", table: "bookmarks", convert: shedBookmarks },
   ...byCatalog,
   { name: "conversation_posts", table: "conversation_posts", convert: shedMessages },
-  { name: "posts", table: "posts", key: "id", run: Posts.shed }
+  { name: "posts", table: "posts", key: "id", weight: "0", run: Posts.shed }
 ]
 
 /** The sweep begins with the first step, also if another release has stored a name that this one lacks. */

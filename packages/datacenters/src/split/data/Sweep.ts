@@ -1,5 +1,7 @@
 /** The job that sheds the other half's data after a split, beside traffic. Each round is one short transaction. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
+import { markBloated } from "@rookery/store/archive/Partitions"
 import { operation, type Sql, type Stored } from "@rookery/store/db/Statement"
 import { Duration, Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -8,6 +10,9 @@ import { type ByKey, type ByPage, stepNamed, steps } from "./Steps.ts"
 import * as SweepState from "./SweepState.ts"
 
 const idsPerRound = 500
+
+/** A round ends with the id that takes it over this many followers, likes or replies. */
+const countedPerRound = 100_000
 
 /** Up to some 5,000 narrow rows. */
 const pagesPerRound = 32n
@@ -18,12 +23,16 @@ type Next = Pick<SweepState.SweepState, "hasChanged" | "position"> | undefined
 const beginning = { position: null, hasChanged: false }
 
 const nextIds = Effect.fnUntraced(
-  function*(sql: SqlClient.SqlClient, { key, run, table }: ByKey, { other, position }: SweepState.SweepState) {
+  function*(sql: SqlClient.SqlClient, { key, run, table, weight }: ByKey, { other, position }: SweepState.SweepState) {
     const rows = yield* sql<{ id: bigint }>`
-      SELECT ${sql(key)} AS id FROM ${sql(table)} WHERE ${sql(key)} < ${position ?? 2n ** 63n - 1n}
-      ORDER BY 1 DESC LIMIT ${idsPerRound}`
+      SELECT id FROM (
+        SELECT id, sum(weight) OVER (ORDER BY id DESC) - weight AS earlier FROM (
+          SELECT ${sql(key)} AS id, greatest(${sql.literal(weight)}, 0) AS weight FROM ${sql(table)}
+          WHERE ${sql(key)} < ${position ?? Snowflake.idMax} ORDER BY 1 DESC LIMIT ${idsPerRound}) next
+      ) weighed WHERE earlier < ${countedPerRound}::int ORDER BY id DESC`
+    if (rows.length === 0) return undefined
     yield* run(sql, other, rows.map(({ id }) => id))
-    return rows.length < idsPerRound ? undefined : { position: rows.at(-1)!.id, hasChanged: false }
+    return { position: rows.at(-1)!.id, hasChanged: false }
   }
 )
 
@@ -50,6 +59,10 @@ const nextPages = Effect.fnUntraced(
   }
 )
 
+/** Other tables fill their free space with new rows. */
+const finish = (sql: SqlClient.SqlClient): Sql<unknown> =>
+  Effect.andThen(markBloated(sql), sql`DELETE FROM split_sweep`)
+
 /** Returns whether more remains. The other half's changes wait meanwhile, since Settle.ts converts the same rows. */
 export const round = (sql: SqlClient.SqlClient): Stored<boolean> =>
   operation(
@@ -62,7 +75,7 @@ export const round = (sql: SqlClient.SqlClient): Stored<boolean> =>
       const from = step.name === state.step ? state : { ...state, ...beginning }
       const next: Next = yield* "key" in step ? nextIds(sql, step, from) : nextPages(sql, step, from)
       const name = next === undefined ? steps[steps.indexOf(step) + 1]?.name : step.name
-      if (name === undefined) return yield* Effect.as(sql`DELETE FROM split_sweep`, false)
+      if (name === undefined) return yield* Effect.as(finish(sql), false)
       const { hasChanged, position } = next ?? beginning
       yield* sql`UPDATE split_sweep SET step = ${name}, position = ${position}::bigint, has_changed = ${hasChanged}`
       return true

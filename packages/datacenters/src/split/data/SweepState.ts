@@ -17,6 +17,11 @@ export interface SweepState {
 /** SQL for the number of the other half. Null if no sweep is under way. */
 export const otherHalf = "(SELECT other FROM split_sweep)"
 
+export const firstStep = "counters of posts"
+
+/** The same, but null once the counters of posts are separated. */
+export const otherHalfInCounters = `(SELECT other FROM split_sweep WHERE step = '${firstStep}')`
+
 export const select = `SELECT other, step, position, has_changed AS "hasChanged" FROM split_sweep`
 
 export const read = (sql: SqlClient.SqlClient): Sql<SweepState | undefined> =>
