@@ -159,10 +159,11 @@ it.live(
           }
         }
       }
-      // A key that acts for nobody changes nothing but the app's accounts.
+      // A key that acts for nobody changes nothing but the app's accounts and groups. A group needs no fields.
       for (const route of routes) {
         const { status } = yield* send(client, route, app.server.secret)
-        const mayPass = route.method === "GET" && route.access.kind !== "person"
+        const mayPass = (route.method === "GET" && route.access.kind !== "person") ||
+          route.pattern === "/api/x/app/groups/:external_id"
         if (status === 500 || (status < 400 && !mayPass)) wrong.push(`${nameOf(route)}, the key alone: ${status}`)
       }
       assert.deepStrictEqual(wrong, [])
