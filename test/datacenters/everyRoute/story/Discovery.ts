@@ -68,6 +68,7 @@ export const forYou = async ({ ann, bob, fay, members, staff }: Cast) => {
   const path = "x/timelines/for-you"
   const { id } = await post(fay, "Something for you")
   await members(`GET ${path}?mark_seen=false&limit=40`)
+  await ann(`GET ${path}?activity_type[]=dive`)
   // Scores fade by the second.
   await ann(`GET ${path}/explain?status_id=${id}`, undefined, { steady: ({ reason, shown }) => ({ reason, shown }) })
   await ann(`PUT ${path}/controls`, { strangers: 20, languages: ["en"] })

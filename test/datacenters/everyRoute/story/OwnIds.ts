@@ -12,7 +12,7 @@ export const ownIds = async (server: Actor, baker: Actor) => {
   await server("GET x/app/statuses?id[]=ext:42:soup&id[]=ext:43:bread")
   await server("PUT x/app/statuses/audience", { statuses: statuses.map((one) => ({ ...one, visibility: "private" })) })
   await server("POST x/app/statuses/delete", { statuses })
-  const members = [{ external_id: "42", role: "owner" }, { external_id: "43", role: "moderator" }]
+  const members = [{ external_id: "42", role: "moderator" }, { external_id: "43", role: "moderator" }]
   await server("PUT x/app/groups/cooks", { username: "cooks", custom: { oven: "wood" }, members })
   await server("PATCH x/app/groups/cooks/members", { members: [{ external_id: "43", role: "none" }] })
   await server("GET x/app/groups/cooks")
