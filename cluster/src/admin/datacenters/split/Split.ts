@@ -205,7 +205,7 @@ const undo = Effect.fnUntraced(function*(
     if (!(yield* Seal.remove(found))) return yield* overtaken
     yield* onUnsealed(found)
   }
-  const parties = yield* Parties.open(configuration, to)
+  const parties = yield* Parties.openOnDatabase(configuration, to)
   yield* Effect.mapError(
     Halves.awaitNone(parties("release"), patience.servers),
     ({ message }) => refuse(`${message}. It may still hold its changes back: repeat this with --cancel`)
@@ -226,7 +226,7 @@ const begin = Effect.fnUntraced(function*(work: Work, wanted: Wanted, earlier: S
   const { configuration, report, to } = work
   const inOrigin = Halves.inOrigin(configuration)
   const withParties = <A, E, R>(use: (parties: Parties.Parties) => Effect.Effect<A, E, R>) =>
-    inOrigin(Effect.flatMap(Parties.open(configuration, to), use))
+    inOrigin(Effect.flatMap(Parties.openOnDatabase(configuration, to), use))
   const grown = yield* layOut(work, wanted)
   const layout = yield* withParties((parties) => check(work, grown, parties))
   yield* Files.writeLinks(layout)
@@ -250,7 +250,7 @@ const finish = Effect.fnUntraced(function*(work: Work, found: Seal.Seal) {
   const { configuration, report, to } = work
   const locked = <A, E, R>(effect: Effect.Effect<A, E, R>) => Halves.inOrigin(configuration)(Halves.locked(effect))
   const layout = yield* Schema.decodeUnknownEffect(Grow.Layout)(found.plan)
-  const parties = yield* Parties.open(configuration, to)
+  const parties = yield* Parties.open(configuration, to, false)
   if (found.step === "sealed") yield* report(`${found.from} is sealed`)
   const seal = found.step === "sealed"
     ? yield* Effect.onError(locked(finalize(work, found, parties)), () => giveUp(work, found))
@@ -290,7 +290,7 @@ export const plan = Effect.fnUntraced(function*(wanted: Wanted, report: Report) 
   }
   const grown = yield* layOut(work, wanted)
   yield* Halves.inOrigin(work.configuration)(
-    Effect.flatMap(Parties.open(work.configuration, work.to), (parties) => check(work, grown, parties))
+    Effect.flatMap(Parties.openOnDatabase(work.configuration, work.to), (parties) => check(work, grown, parties))
   )
   yield* report("the cell can be split. Nothing was changed")
 })
