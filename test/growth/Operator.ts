@@ -45,5 +45,5 @@ export const makeOperator = Effect.gen(function*() {
       globSync([".data/cell.env", ".data/site/*.*", ".data/site/*/*.{env,json,conf}"], { cwd: folder })
         .map((file) => [file, readFileSync(join(folder, file), "utf8")])
     )
-  return { folder, url: `http://127.0.0.1:${port}`, run, start, siteFiles }
+  return { folder, url: `http://127.0.0.1:${port}`, type, run, start, siteFiles }
 })

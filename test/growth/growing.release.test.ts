@@ -21,7 +21,7 @@ const restarts = Number(process.env["ROOKERY_RESTARTS"] ?? 2)
 
 const plainStart = Steps.startInstalled
 const [startFronts] = commandsIn("docs/operations/growing.md", "More cores")
-const [growB, startB, listCells, growC, startC] = commandsIn("docs/operations/growing.md", "Add a cell")
+const [growB, startB, listCells, growC, startC] = commandsIn("docs/operations/growing.md", "Add an empty cell")
 const [backUp, restore] = commandsIn("docs/operations/site-backup.md", "By hand")
   .map((line) => `npx ${line.split(" $BACKUPS")[0]} site.backup`)
 
