@@ -282,7 +282,6 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
   }
 })
 
-/** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */
 const fullBatches = Effect.fnUntraced(function*({ all }: Site) {
   // The other cells commit once for each request, whose size is limited too.
   const commits = Effect.map(query(all[0]!, "SELECT sum(next_line)::int AS n FROM imports"), ([row]) => row.n)
@@ -297,6 +296,7 @@ const fullBatches = Effect.fnUntraced(function*({ all }: Site) {
   assert.strictEqual(yield* commits, before + 1)
 })
 
+/** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */
 const ownIds = Effect.fnUntraced(function*({ all: cells, app, as, clients, network }: Site) {
   const archiving = cells[1]!.run(Archive.step(Snowflake.floorAt(Date.now())))
   yield* Effect.repeat(archiving, { until: ({ did }) => did === "idle", schedule: Schedule.spaced(20), times: 500 })

@@ -59,7 +59,7 @@ export const plurals: Record<Staging.Kind, string> = {
   mute: "mutes"
 }
 
-/** Bounds the lines in memory. */
+/** At most this many batches are joined, which bounds the lines in memory. */
 const JOINED_BATCHES_MAX = 8
 /** Each group takes a savepoint, and a transaction with more than 64 slows down all others. */
 const GROUPS_AT_ONCE = 50

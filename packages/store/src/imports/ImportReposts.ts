@@ -22,7 +22,7 @@ const isAllowed = `((${isOpenToFollowers("p")} OR ${isOnlyMe("p")}) AND ${unbloc
 
 /**
  * Call it in a transaction. It leaves out reposts that exist or were taken back, and those of deleted posts. `tooMany`
- * counts those that are not allowed. A repost has its time only in its id, and is never older than its post.
+ * counts those that are not allowed. A repost has its time only in its id, and is always later than its post.
  */
 export const write = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
