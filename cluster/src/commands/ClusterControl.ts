@@ -90,6 +90,7 @@ export const command = Command.make("cluster").pipe(
     whole("stop-datacenter", "Stop a datacenter's members and servers"),
     whole("start-datacenter", "Start a datacenter again, with its data"),
     plain("add-cell", "add-cell", "Add a cell to the site while the others run"),
+    whole("split", "Give half of a cell's accounts to a new cell"),
     plain("quit", "quit", "Stop everything")
   ])
 )

@@ -5,6 +5,7 @@
 import { Effect } from "effect"
 import type { LocalDatacenter } from "./LocalDatacenter.ts"
 import type { LocalDatacenters } from "./LocalDatacenters.ts"
+import type { LocalSite } from "./LocalSite.ts"
 import * as Operator from "./Operator.ts"
 
 const HELP = `cut A B [--one-way]        cut the link between A and B, or only from A to B
@@ -12,6 +13,7 @@ heal A B                   restore the link; delayed data continues
 stop-datacenter NAME       stop its members and servers
 start-datacenter NAME      start it again, with the same addresses and data
 add-cell                   add a cell to the site while the others run
+split NAME                 give half of a cell's accounts to a new cell
 NAME COMMAND               run one of these commands in that datacenter:
 ${Operator.HELP.split("\n").slice(0, 5).map((line) => `  ${line}`).join("\n")}
 status                     show the datacenters, members and addresses
@@ -30,7 +32,8 @@ export const execute = (local: LocalDatacenters, line: string): Effect.Effect<Op
   if (verb === "status" && rest.length === 0) return Effect.sync(() => ({ ok: true, text: describe(local) }))
   if (verb === "cut" || verb === "heal") return changeLink(local, verb, rest)
   if (verb === "stop-datacenter" || verb === "start-datacenter") return changeDatacenter(local, verb, rest)
-  if (verb === "add-cell" && rest.length === 0) return addCell(local)
+  if (verb === "add-cell" && rest.length === 0) return growSite(local, (site) => site.add(oneOfEach))
+  if (verb === "split") return splitCell(local, rest)
   const datacenter = find(local, verb)
   return datacenter === undefined
     ? answer(false, `not understood: ${line.trim()}\n${HELP}`)
@@ -48,10 +51,22 @@ const started = (start: Effect.Effect<LocalDatacenter, Error>): Effect.Effect<Op
     onFailure: (error) => ({ ok: false, text: error.message })
   })
 
-const addCell = ({ site }: LocalDatacenters): Effect.Effect<Operator.Answer> =>
+const oneOfEach = { runners: 1, fronts: 1 }
+
+const growSite = (
+  { site }: LocalDatacenters,
+  grow: (site: LocalSite) => Effect.Effect<LocalDatacenter, Error>
+): Effect.Effect<Operator.Answer> =>
   site === undefined
     ? answer(false, "these datacenters are not cells: start some with npm run cluster -- --cells 3")
-    : started(site.add({ runners: 1, fronts: 1 }))
+    : started(grow(site))
+
+const splitCell = (local: LocalDatacenters, [name, ...rest]: ReadonlyArray<string>): Effect.Effect<Operator.Answer> => {
+  const cell = find(local, name)
+  return cell === undefined || rest.length > 0
+    ? answer(false, `"split" needs one of ${namesOf(local).join(", ")}`)
+    : growSite(local, (site) => site.split(cell.name))
+}
 
 const changeLink = (
   local: LocalDatacenters,

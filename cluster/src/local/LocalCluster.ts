@@ -77,7 +77,7 @@ export interface LocalCluster extends ServerUrls {
 const sources = resolve(import.meta.dirname, "../rookery.ts")
 
 /** `npm test` sets `ROOKERY_PROGRAM` to a bundle of this version, which starts faster than the sources. */
-const programOf = ({ checkout }: Options): string => {
+export const programOf = ({ checkout }: Pick<Options, "checkout">): string => {
   if (checkout !== undefined) return resolve(checkout, "cluster/src/rookery.ts")
   if (packaged !== undefined) return process.argv[1]!
   return process.env["ROOKERY_PROGRAM"] ?? sources

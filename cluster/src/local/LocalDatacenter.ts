@@ -27,6 +27,8 @@ export type StartError = ServerError | Error
 
 export interface LocalDatacenter {
   readonly name: string
+  /** Has its data and settings. */
+  readonly folder: string
   /** URL that leads to any of its fronts, for its own clients. It stays the same when fronts start and stop. */
   readonly frontsUrl: string
   readonly natsUrl: string
@@ -37,8 +39,12 @@ export interface LocalDatacenter {
   readonly envFile: string
   /** Environment variables of its programs. Undefined while it is stopped. */
   readonly env: () => Readonly<Record<string, string>> | undefined
+  /** The folder of its Postgres, and the URL for TCP. Undefined while it is stopped. */
+  readonly postgres: () => Running["postgres"] | undefined
   /** Undefined while it is stopped. */
   readonly cluster: () => LocalCluster.LocalCluster | undefined
+  /** How many members run, or ran before it was stopped. */
+  readonly members: () => Members
   /**
    * Starts the servers, then the members. By default it starts as many members as ran before. Does nothing if it is
    * running.
@@ -57,6 +63,7 @@ export interface SharedParts {
   /** The entries of the topology, without addresses. The list grows when a cell is added. */
   readonly entries: ReadonlyArray<Datacenter>
   readonly network: LinkNetwork
+  readonly postgresSettings: Readonly<Record<string, string>>
   readonly nats: ReadonlyMap<string, LinkedNats>
   readonly all: Map<string, LocalDatacenter & { readonly prepare: Effect.Effect<void> }>
 }
@@ -78,6 +85,7 @@ interface Running {
   readonly scope: Scope.Closeable
   readonly env: Readonly<Record<string, string>>
   readonly cluster: LocalCluster.LocalCluster
+  readonly postgres: { readonly folder: string; readonly url: string }
   nats: Scope.Closeable | undefined
 }
 
@@ -96,12 +104,15 @@ export const make = Effect.fnUntraced(function*(shared: SharedParts, name: strin
   const frontUrls = yield* startFrontProxies(state)
   const datacenter: LocalDatacenter & { readonly prepare: Effect.Effect<void> } = {
     name,
+    folder: options.folder,
     frontsUrl: frontUrls.get(name)!,
     natsUrl: shared.nats.get(name)!.busUrl,
     envFile: join(options.folder, "datacenter.env"),
     prepare: Effect.promise(() => writeFiles(state, frontUrls)),
     env: () => state.running?.env,
+    postgres: () => state.running?.postgres,
     cluster: () => state.running?.cluster,
+    members: () => membersOf(state),
     start: (members) =>
       Effect.suspend(() => state.running === undefined ? start(state, members ?? state.members) : Effect.void),
     stop: Effect.suspend(() => stop(state)),
@@ -163,7 +174,7 @@ const start = (state: State, members: Members): Effect.Effect<void, StartError> 
       const cluster = yield* LocalCluster.make({ ...state.options, servers: servers.urls, env }).pipe(
         Scope.provide(scope)
       )
-      state.running = { scope, env, cluster, nats: servers.nats }
+      state.running = { scope, env, cluster, postgres: servers.postgres, nats: servers.nats }
       const many = <A, E>(times: number, effect: Effect.Effect<A, E>) =>
         Effect.all(Array.from({ length: times }, () => effect), { concurrency: 2, discard: true })
       yield* many(members.runners, cluster.startRunner())
@@ -178,12 +189,13 @@ const start = (state: State, members: Members): Effect.Effect<void, StartError> 
 const startServers = Effect.fnUntraced(function*(state: State, scope: Scope.Closeable) {
   const { name, options, ports, redisPassword, shared } = state
   const nats = yield* Scope.fork(scope)
+  const folder = join(options.folder, "postgres")
   const all = yield* Effect.all(
     {
       postgres: EmbeddedPostgres.start({
-        folder: join(options.folder, "postgres"),
+        folder,
         port: ports.postgres,
-        settings: options.postgresSettings ?? {}
+        settings: shared.postgresSettings
       }, options.supervision).pipe(Scope.provide(scope)),
       redis: RedisServer.start(
         { folder: join(options.folder, "redis"), port: ports.redis, password: redisPassword },
@@ -196,7 +208,8 @@ const startServers = Effect.fnUntraced(function*(state: State, scope: Scope.Clos
     { concurrency: "unbounded" }
   )
   const natsUrl = shared.nats.get(name)!.busUrl
-  return { nats, urls: { postgresUrl: all.postgres.socketUrl, redisUrl: all.redis.url, natsUrl } }
+  const urls = { postgresUrl: all.postgres.socketUrl, redisUrl: all.redis.url, natsUrl }
+  return { nats, postgres: { folder, url: all.postgres.url }, urls }
 })
 
 const envOf = (state: State, urls: LocalCluster.ServerUrls): Readonly<Record<string, string>> => ({
@@ -219,11 +232,16 @@ const writeEnvFile = ({ options }: State, env: Readonly<Record<string, string>>)
     }
   )
 
+const membersOf = ({ members, running }: State): Members => {
+  if (running === undefined) return members
+  const count = (kind: LocalCluster.Kind) => running.cluster.members().filter((member) => member.kind === kind).length
+  return { runners: count("runner"), fronts: count("front") }
+}
+
 const stop = (state: State): Effect.Effect<void> => {
   const { running } = state
   if (running === undefined) return Effect.void
-  const count = (kind: LocalCluster.Kind) => running.cluster.members().filter((member) => member.kind === kind).length
-  state.members = { runners: count("runner"), fronts: count("front") }
+  state.members = membersOf(state)
   state.running = undefined
   return Scope.close(running.scope, Exit.void)
 }

@@ -55,7 +55,7 @@ const machinesOf = (index: number, count: number) => ({
 
 /** Prepares all datacenters without starting them. */
 export const make = Effect.fnUntraced(function*(options: Options) {
-  const { envOf, folder, onLine, site } = options
+  const { envOf, folder, onLine, postgresSettings = {}, site } = options
   const wanted = options.datacenters
   // The cells that can be added get their ports and proxies from the start.
   const names = site === undefined
@@ -74,8 +74,8 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   const entries = planned.slice(0, count)
   const linked = names.slice(0, count)
   const nats = yield* LinkedNats.make((name) => join(folder, name, "nats"), network, options.supervision, linked)
-  const shared: LocalDatacenter.SharedParts = { entries, network, nats, all: new Map() }
-  const cells = site === undefined ? undefined : yield* LocalSite.make({ shared, planned, entries, linked })
+  const shared: LocalDatacenter.SharedParts = { entries, network, postgresSettings, nats, all: new Map() }
+  const cells = site === undefined ? undefined : yield* LocalSite.make({ shared, planned, entries, linked, onLine })
   const siteEnv = cells === undefined ? {} : { PUBLIC_URL: cells.url }
   for (const name of names) {
     shared.all.set(
@@ -83,7 +83,6 @@ export const make = Effect.fnUntraced(function*(options: Options) {
       yield* LocalDatacenter.make(shared, name, {
         folder: join(folder, name),
         checkout: options.checkoutOf?.(name),
-        postgresSettings: options.postgresSettings,
         supervision: options.supervision,
         env: { ...siteEnv, ...options.env, ...envOf?.(name) },
         onLine: (member, line) => onLine?.(name, member, line)

@@ -47,7 +47,8 @@ const message = (url: string, cells: number, passwords: Town.Passwords): string 
     [`${first} stop runner 2`, "it hands its shards over, and stops"],
     [`${first} kill runner 3`, "another runner takes its shards"],
     [`cut ${first} ${second}`, "both go on, and the backlog grows"],
-    [`heal ${first} ${second}`, "they catch up"]
+    [`heal ${first} ${second}`, "they catch up"],
+    [`split ${second}`, "half of its accounts go to a new cell"]
   ]
   return `
 Rookery ${version} demo is running at ${url}, on the cells ${namesOf(cells).join(", ")}.
