@@ -6,13 +6,14 @@ import { Effect, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
+import { isDeepStrictEqual } from "node:util"
 import * as Manual from "../docs/Manual.ts"
 import { makeCall } from "../web/Seed.ts"
 import * as Program from "./Program.ts"
 
 const guide = Manual.read("docs/operations/tour.md").split("\n")
 const args = guide.find((line) => line.startsWith("npm run demo")).split(" ").slice(2).filter((word) => word !== "--")
-const [viral, add, addAnother, drain, kill, cut, heal] = guide.filter((line) => line.startsWith("| `"))
+const [viral, add, addAnother, drain, kill, cut, heal, split] = guide.filter((line) => line.startsWith("| `"))
   .map((row) => row.split("`")[1])
 
 const until = (what, effect, isDone) =>
@@ -134,10 +135,22 @@ it.live(
       const inWest = Effect.promise(() => fetch(`${cells.west.frontsUrl}/api/v1/statuses/${id}`))
       yield* until("the post in west", inWest, ({ ok }) => ok)
 
+      const ownAccounts = (cell) =>
+        Effect.map(query(cell, "SELECT id::text FROM accounts WHERE NOT remote ORDER BY 1"), (rows) => rows.flat())
+      const before = yield* ownAccounts(cells.west)
+      demo.tell(split)
+      yield* demo.says(/north: http/, 400_000)
+      const [kept, moved] = yield* Effect.forEach([1, 3], (i) => ownAccounts(entry().datacenters[i]))
+      assert.sameMembers([...kept, ...moved], before)
+      assert.isAtLeast(Math.min(kept.length, moved.length), before.length / 3)
+      const splits = Effect.map(cluster, (all) => all.cells.map(({ summary }) => summary && (summary.split ?? "none")))
+      const swept = ["none", "none", "none", { other: "west", swept: 1 }]
+      yield* until("both halves have swept", splits, (all) => isDeepStrictEqual(all, swept))
+
       const pids = entry().members.map(({ pid }) => pid)
       demo.kill("SIGINT")
       assert.strictEqual((yield* demo.ended).code, 0)
       assert.deepStrictEqual([readdirSync(dataDir), ownFolders(), pids.filter(isAlive)], [[], [], []])
     })),
-  900_000
+  1_200_000
 )

@@ -6,6 +6,7 @@ import * as ClientAddress from "@rookery/front/http/ClientAddress"
 import type { OtherDatacenters } from "@rookery/front/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/Settings"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import * as AppCells from "./apps/AppCells.ts"
 import * as ImportAnswers from "./apps/ImportAnswers.ts"
 import * as RemoteGroups from "./groups/RemoteGroups.ts"
@@ -78,7 +79,7 @@ export const connect = (
       }),
       registry: { ...registry, site, appCells: yield* AppCells.make(topology), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
-      cells: FrontCells.make(topology),
+      cells: FrontCells.make(topology, yield* SqlClient.SqlClient),
       scatterGather: FrontScatterGather.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
       remoteGroups: RemoteGroups.make(topology, propagation),

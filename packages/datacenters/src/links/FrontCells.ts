@@ -2,14 +2,22 @@
 import type { Availability } from "@rookery/front/datacenters/Availability"
 import type { Cells } from "@rookery/front/datacenters/Cells"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { sweepProgress } from "../split/data/Progress.ts"
 import * as Topology from "../Topology.ts"
 
-export const make = (topology: Topology.Linked): Cells => {
+export const make = (topology: Topology.Linked, sql: SqlClient.SqlClient): Cells => {
   const { datacenters, links } = topology
   return {
     own: links.own,
     names: () => datacenters.names,
     ownerOf: (id) => Topology.nameOf(topology, Topology.remoteOwnerOf(topology, id) ?? datacenters.own),
+    split: Effect.map(Effect.provideService(sweepProgress, SqlClient.SqlClient, sql), (sweep) => {
+      const other = sweep?.other ?? datacenters.splits?.find(({ to }) => to === datacenters.own)?.from
+      return other === undefined
+        ? undefined
+        : { other: Topology.nameOf(topology, other), swept: sweep?.shareOfAll ?? 1 }
+    }),
     links: () =>
       Topology.others(topology).map((datacenter) => {
         const name = Topology.nameOf(topology, datacenter)

@@ -111,7 +111,13 @@ export const Summary = Struct({
   load: about(Decimal, "Of the busiest process"),
   troubled: about(Count, "Processes and servers that are not healthy"),
   cut_off_from: List(Text),
-  advice: about(List(Advice), "What to do, the most urgent first")
+  advice: about(List(Advice), "What to do, the most urgent first"),
+  split: Schema.optionalKey(
+    Struct({
+      other: about(Text, "The other half"),
+      swept: about(Decimal, "The share of the other half's data that this cell has deleted, from 0 to 1")
+    }).annotate({ description: "Present in a cell that came from a split, and in the other half until it has swept" })
+  )
 })
 export type Summary = typeof Summary.Type
 

@@ -1,5 +1,6 @@
 /** Port: the names of all cells, and the state of this one's links to the others. Other sites count as cells here. */
-import { Context, type Effect } from "effect"
+import type { Summary } from "@rookery/domain/cluster/ClusterView"
+import { Context, Effect } from "effect"
 
 export interface Link {
   /** Its number in the answers of `ScatterGather`. */
@@ -19,9 +20,10 @@ export interface Cells {
   readonly names: () => ReadonlyArray<string>
   readonly links: () => ReadonlyArray<Link>
   readonly ownerOf: (id: bigint) => string
+  readonly split: Effect.Effect<Summary["split"], unknown>
 }
 
 /** The default is for a single datacenter, which has no name. */
 export const Cells = Context.Reference<Cells>("@rookery/front/datacenters/Cells", {
-  defaultValue: () => ({ own: "", names: () => [""], links: () => [], ownerOf: () => "" })
+  defaultValue: () => ({ own: "", names: () => [""], links: () => [], ownerOf: () => "", split: Effect.undefined })
 })

@@ -15,6 +15,7 @@ import { StateIcon } from "./Marks.tsx"
 import { PostWay } from "./PostWay.tsx"
 import { next, type Scene } from "./Scene.ts"
 import { SlowRoutes } from "./SlowRoutes.tsx"
+import { Splits } from "./Splits.tsx"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 import { Verdict } from "./Verdict.tsx"
 
@@ -128,6 +129,7 @@ export default function ClusterSection(): ReactNode {
       {cluster.cells.length > 1 && (
         <Block title={texts.cells} hint={texts.cellsHint}>
           <CellMap cluster={cluster} chosen={chosen ?? cluster.cell} onChoose={setChosen} />
+          <Splits cells={cluster.cells} />
         </Block>
       )}
       <ChosenCell scene={scene} />

@@ -46,8 +46,9 @@ export const make = (
     const describe = Effect.fnUntraced(function*({ cell }: typeof question.request.Type) {
       const links = cells.links()
       const isWanted = cell === cells.own
-      const [survey, pulled, outgoing] = yield* Effect.all([
+      const [survey, split, pulled, outgoing] = yield* Effect.all([
         Cache.get(surveys, undefined),
+        inTime(cells.split),
         isWanted ? pulledOf(needs) : Effect.succeed(null),
         Effect.forEach(isWanted ? links : [], (link) => inTime(link.outgoing), { concurrency: "unbounded" })
       ], { concurrency: "unbounded" })
@@ -58,7 +59,8 @@ export const make = (
         links: links.map((link, i) => linkOf(survey, link, outgoing[i])),
         pulled
       }
-      return { summary: Advice.summaryOf({ ...survey, shardCount, cutOffFrom }), details: isWanted ? details : null }
+      const summary = { ...Advice.summaryOf({ ...survey, shardCount, cutOffFrom }), ...split && { split } }
+      return { summary, details: isWanted ? details : null }
     })
     const ask = yield* AllCells.share(question, describe)
     return (cell) =>

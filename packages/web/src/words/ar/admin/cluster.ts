@@ -54,6 +54,8 @@ export const cluster: WordsOf<typeof english> = {
   runner: "المشغّل",
   shards: "الأجزاء",
   servers: "الخوادم",
+  splitFrom: (cell, other) => `انفصلت ${cell} عن ${other}`,
+  sweep: (cell, other) => `بعد التقسيم، تحذف ${cell} بيانات ${other}`,
   frontCount: counted("ar", { other: "الواجهات: #" }),
   runnerCount: counted("ar", { other: "المشغّلات: #" }),
   shardCount: counted("ar", { other: "الأجزاء: #" }),

@@ -58,6 +58,8 @@ export const cluster: WordsOf<typeof english> = {
   runner: "Runner",
   shards: "Shards",
   servers: "Server",
+  splitFrom: (cell, other) => `${cell} wurde von ${other} abgeteilt`,
+  sweep: (cell, other) => `Nach der Teilung löscht ${cell} die Daten von ${other}`,
   frontCount: counted("de", { one: "# Front", other: "# Fronts" }),
   runnerCount: counted("de", { other: "# Runner" }),
   shardCount: counted("de", { one: "# Shard", other: "# Shards" }),

@@ -55,6 +55,8 @@ export const cluster = {
   runner: "Runner",
   shards: "Shards",
   servers: "Servers",
+  splitFrom: (cell: string, other: string) => `${cell} was split from ${other}`,
+  sweep: (cell: string, other: string) => `After the split, ${cell} is deleting the data of ${other}`,
   frontCount: counted("en", { one: "# front", other: "# fronts" }),
   runnerCount: counted("en", { one: "# runner", other: "# runners" }),
   shardCount: counted("en", { one: "# shard", other: "# shards" }),

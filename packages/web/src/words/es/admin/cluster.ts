@@ -55,6 +55,8 @@ export const cluster: WordsOf<typeof english> = {
   runner: "Runner",
   shards: "Shards",
   servers: "Servidores",
+  splitFrom: (cell, other) => `${cell} se separó de ${other}`,
+  sweep: (cell, other) => `Tras la división, ${cell} está borrando los datos de ${other}`,
   frontCount: counted("es", { one: "# frontal", other: "# frontales" }),
   runnerCount: counted("es", { one: "# runner", other: "# runners" }),
   shardCount: counted("es", { one: "# shard", other: "# shards" }),

@@ -59,6 +59,8 @@ export const cluster: WordsOf<typeof english> = {
   runner: "ランナー",
   shards: "シャード",
   servers: "サーバー",
+  splitFrom: (cell, other) => `${cell} は ${other} から分割されました`,
+  sweep: (cell, other) => `分割後、${cell} が ${other} のデータを削除しています`,
   frontCount: counted("ja", { other: "フロント #" }),
   runnerCount: counted("ja", { other: "ランナー #" }),
   shardCount: counted("ja", { other: "シャード #" }),

@@ -54,6 +54,8 @@ export const cluster: WordsOf<typeof english> = {
   runner: "运行节点",
   shards: "分片",
   servers: "服务器",
+  splitFrom: (cell, other) => `${cell} 由 ${other} 拆分而来`,
+  sweep: (cell, other) => `拆分后，${cell} 正在删除 ${other} 的数据`,
   frontCount: counted("zh", { other: "# 个前端节点" }),
   runnerCount: counted("zh", { other: "# 个运行节点" }),
   shardCount: counted("zh", { other: "# 个分片" }),
