@@ -37,6 +37,7 @@ import { pictureChild, pictures, runPictureChild } from "./pictures/Pictures.ts"
 import { replicas } from "./replicas/Replicas.ts"
 import { scale } from "./scale/Scale.ts"
 import { search } from "./search/Search.ts"
+import { split } from "./split/Split.ts"
 import { stars } from "./stars/Stars.ts"
 import { start as startTime } from "./start/Start.ts"
 import { stream } from "./stream/Stream.ts"
@@ -67,6 +68,7 @@ const single: ReadonlyArray<Bench> = [
   fronts,
   growth,
   imports,
+  split,
   gossip,
   archive,
   neighbours,

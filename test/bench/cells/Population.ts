@@ -1,13 +1,13 @@
 /** Puts the people of a workload into cells. Each cell imports its own, and gossip tells the others. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
 import * as Import from "@rookery/store/graph/BulkImport"
 import { shardOf } from "@rookery/testkit/databases/AccountShard"
 import * as Autovacuum from "@rookery/testkit/databases/Autovacuum"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { insertTokens, usernameOf } from "../cluster/LoadGraph.ts"
-import { tokenOf } from "../load/Tokens.ts"
 import { awaitQuiet, awaitSum, type Cell } from "./Cell.ts"
 import type { Workload } from "./Workload.ts"
 
@@ -28,8 +28,11 @@ const freeMachine = ({ sql }: Cell) =>
     sql<{ machine: number }>`
       SELECT max(m) AS machine FROM generate_series(0, ${Snowflake.machineMax}::int) m
       WHERE NOT is_remote(m::bigint << 12)`,
-    ([row]) => row!.machine
+    ([row]) => [row!.machine]
   )
+
+const accountMachines = ({ sql }: Cell) =>
+  Effect.map(sql<{ machine: number }>`SELECT account_machines() AS machine`, (rows) => rows.map((row) => row.machine))
 
 const inCell = ({ sql }: Cell) => Effect.provideService(SqlClient.SqlClient, sql)
 
@@ -39,17 +42,17 @@ const analyze = (cells: ReadonlyArray<Cell>) =>
 
 /** `cellOf` gives the index of a person's cell. Returns when all cells know what they must. */
 export const load = Effect.fnUntraced(
-  function*(cells: ReadonlyArray<Cell>, workload: Workload, cellOf: (person: number) => number) {
+  function*(cells: ReadonlyArray<Cell>, workload: Workload, cellOf: (person: number) => number, isSeparable = false) {
     // Until a cell has heard that all others are sparse, it sends them its counters.
     const sparse = "SELECT count(*) AS n FROM gossip_datacenters WHERE NOT own AND NOT gets_all_counts"
     yield* awaitSum(cells, "links between sparse cells", cells.length * (cells.length - 1), sparse)
-    const machines = yield* Effect.forEach(cells, freeMachine)
+    const machines = yield* Effect.forEach(cells, isSeparable ? accountMachines : freeMachine)
     const joined = Date.now() - dayMillis
-    const people = Array.from({ length: workload.people }, (_, i): Person => ({
-      id: AccountId.make(Snowflake.make(joined + i, machines[cellOf(i)]!, 0)),
-      token: `${cellOf(i)}.${tokenOf(i)}`,
-      cell: cells[cellOf(i)]!
-    }))
+    const people = Array.from({ length: workload.people }, (_, i): Person => {
+      const own = machines[cellOf(i)]!
+      const id = AccountId.make(Snowflake.make(joined + i, own[i % own.length]!, 0))
+      return { id, token: Secrets.mintFor(id, `${cellOf(i)}.`), cell: cells[cellOf(i)]! }
+    })
     const ids = BigInt64Array.from(people, ({ id }) => id)
     for (const cell of cells) {
       const accounts = people.flatMap(({ cell: own, id }, i) =>

@@ -18,6 +18,8 @@ export interface DataSet {
   readonly followees: ReadonlyArray<ReadonlyArray<number>>
   /** Returns the index of a person's cell. */
   readonly cellOf: (person: number, cells: number) => number
+  /** Whether a split can separate the people of a cell. */
+  readonly isSeparable?: boolean
 }
 
 const followeesEach = 20
@@ -90,7 +92,7 @@ export const load = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>, data
   const cellOf = (person: number): number => data.cellOf(person, cells.length)
   const followers = Arrays.makeBy(data.people, (): Array<number> => [])
   data.followees.forEach((followees, follower) => followees.forEach((author) => followers[author]!.push(follower)))
-  const people = yield* Population.load(cells, { people: data.people, followers, posts: [] }, cellOf)
+  const people = yield* Population.load(cells, { people: data.people, followers, posts: [] }, cellOf, data.isSeparable)
   // Nobody has posted yet, so a backfill would find nothing.
   yield* Effect.forEach(cells, ({ sql }) => sql`DELETE FROM backfills`)
   // Only the follows between cells have notified anybody, and all layouts must have the same data.

@@ -3,6 +3,7 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Array as Arrays, Effect, Record } from "effect"
 import * as Words from "../archive/Words.ts"
 import { awaitQuiet } from "../cells/Cell.ts"
+import type { Person } from "../cells/Population.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import { processCpu } from "../harness/ProcessCpu.ts"
 import * as DataSets from "./DataSets.ts"
@@ -20,6 +21,8 @@ export interface Run {
   readonly partial: number
   /** All work during the visits, divided by their requests. */
   readonly request: Cost
+  /** The same in each cell's database, without repair and rare jobs. */
+  readonly requestByCell: ReadonlyArray<Work.Work>
   /** All work during posts without reads, divided by the posts. */
   readonly post: Cost
   readonly idleSecond: Cost
@@ -52,17 +55,15 @@ const meter = Effect.fnUntraced(function*({ cells, postgresPid, postgresUrl }: L
   })))
   return Effect.fnUntraced(function*(effect: Effect.Effect<unknown, unknown>) {
     const before = yield* read
-    const [, { all, heaviest, seconds }] = yield* countWork(effect)
+    const [, { all, heaviest, seconds, work }] = yield* countWork(effect)
     const cost: Cost = { ...all, ...Record.map(yield* read, (value, name) => value - before[name]) }
-    return { seconds, heaviest, per: (count: number): Cost => Record.map(cost, (value) => value / count) }
+    return { seconds, heaviest, work, per: (count: number): Cost => Record.map(cost, (value) => value / count) }
   })
 })
 
-export const measure = Effect.fnUntraced(function*(cells: number, plan: Plan) {
+export const measureOn = Effect.fnUntraced(function*(site: Layouts.Site, people: ReadonlyArray<Person>, plan: Plan) {
   const { seconds, seed, visitsPerSecond } = plan
-  yield* say(`warm, ${cells}: starting, and loading ${plan.people} people`)
-  const site = yield* Layouts.cells(cells)
-  const people = yield* DataSets.load(site.cells, DataSets.small(plan.people, seed), seed)
+  const cells = site.cells.length
   const count = yield* meter(site)
   // Page images follow a checkpoint, so each measurement of writes begins with one.
   const checkpoint = site.cells[0]!.sql`CHECKPOINT`
@@ -103,8 +104,19 @@ export const measure = Effect.fnUntraced(function*(cells: number, plan: Plan) {
     requestsPerSecond: samples.length / visits.seconds,
     partial: samples.filter(({ isPartial }) => isPartial).length,
     request: visits.per(samples.length),
+    requestByCell: visits.work.map((work) => Record.map(work, (value) => value / samples.length)),
     post: posts.per(writes.length),
     idleSecond: idle.per(idle.seconds),
     heaviest: { request: visits.heaviest, post: posts.heaviest, idleSecond: idle.heaviest }
   } satisfies Run
+}, Effect.scoped)
+
+export const measure = Effect.fnUntraced(function*(cells: number, plan: Plan) {
+  yield* say(`warm, ${cells}: starting, and loading ${plan.people} people`)
+  const site = yield* Layouts.cells(cells)
+  return yield* measureOn(
+    site,
+    yield* DataSets.load(site.cells, DataSets.small(plan.people, plan.seed), plan.seed),
+    plan
+  )
 }, Effect.scoped)

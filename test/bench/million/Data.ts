@@ -35,6 +35,7 @@ interface Loaded {
   readonly people: number
   readonly seed: number
   readonly isOld?: boolean
+  readonly machines?: number | undefined
   readonly at: number
   readonly migrations: string
 }
@@ -83,6 +84,7 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
       people: plan.people,
       seed: plan.seed,
       isOld: plan.set.isOld,
+      machines: plan.set.machines?.length,
       at: Date.now(),
       migrations: migrationsOf(plan.checkout)
     }
@@ -94,7 +96,9 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
   if (loaded.people !== plan.people || loaded.seed !== plan.seed) {
     return yield* refuse(`has ${loaded.people} people and the seed ${loaded.seed}`)
   }
-  if ((loaded.isOld === true) !== plan.set.isOld) return yield* refuse("is of the other set")
+  if ((loaded.isOld === true) !== plan.set.isOld || loaded.machines !== plan.set.machines?.length) {
+    return yield* refuse("is of another set")
+  }
   if (ageHours > ageHoursMax) return yield* refuse(`is older than ${ageHoursMax} hours`)
   if (!migrationsOf(plan.checkout).startsWith(loaded.migrations)) return yield* refuse("has a later schema")
 

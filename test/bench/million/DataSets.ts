@@ -9,6 +9,8 @@ export interface DataSet {
   readonly signUpDays: { readonly from: number; readonly to: number }
   /** Adds what `OldServer.ts` has. */
   readonly isOld: boolean
+  /** The machine numbers of people and their posts. By default all have one, and so cannot be separated. */
+  readonly machines?: ReadonlyArray<number>
   /** By default that of `People.ts`. */
   readonly makePeople?: (count: number, seed: number) => People
 }

@@ -44,16 +44,17 @@ interface Post extends Target {
   readonly likers: ReadonlyArray<number>
 }
 
-/** Returns a function that makes the next post. People answer and repost the newest post of somebody whom they follow. */
-const postsOf = ({ followers, follows, people }: Community, random: Seeded) => {
+/** Returns a function that makes the next post at a time. People answer and repost the newest post of somebody whom they follow. */
+const postsOf = ({ followers, follows, ids, people }: Community, random: Seeded) => {
   const newest = new Map<number, Target>()
   const likersOf = (author: number): Array<number> => {
     const mean = (followers.starts[author + 1]! - followers.starts[author]!) * likingShare
     const length = Math.floor(-Math.log(1 - random.next()) * mean + random.next())
     return [...new Set(Array.from({ length }, () => neighbourOf(followers, author, random)!))]
   }
-  return (id: bigint): Post => {
+  return (millis: number): Post => {
     const [author, kind] = [people.anyActive(random), random.weighted(shares)]
+    const id = Snowflake.make(millis, Snowflake.machineOf(ids[author]!), 0)
     const target = kind === "reply" || kind === "repost" ? newest.get(neighbourOf(follows, author, random)!) : undefined
     if (kind === "repost" && target !== undefined && target.reposters?.has(author) !== true) {
       target.reposters = (target.reposters ?? new Set()).add(author)
@@ -135,7 +136,7 @@ export const insert = Effect.fnUntraced(
     for (let from = 0; from < count; from += postsTogether) {
       const posts = Array.from(
         { length: Math.min(postsTogether, count - from) },
-        (_, i) => next(Snowflake.make(now - Math.ceil(historyMillis * (1 - (from + i) / count)), machine, 0))
+        (_, i) => next(now - Math.ceil(historyMillis * (1 - (from + i) / count)))
       )
       for (const { author, id } of posts) {
         statuses[author]!++

@@ -156,13 +156,13 @@ const catchUp = Effect.fnUntraced(function*(sql: Sql, posts: number) {
 })
 
 export const load = Effect.fnUntraced(function*(people: People.People, set: DataSet, seed: number) {
-  const { postsPerPerson, signUpDays } = set
+  const { machines = [History.machine], postsPerPerson, signUpDays } = set
   const sql = yield* SqlClient.SqlClient
   const [now, random] = [Date.now(), Seeded.make(seed + 1)]
   const step = Math.floor((signUpDays.from - signUpDays.to) * dayMillis / people.count)
   const ids = BigInt64Array.from(
     { length: people.count },
-    (_, i) => Snowflake.make(now - signUpDays.from * dayMillis + i * step, History.machine, 0)
+    (_, i) => Snowflake.make(now - signUpDays.from * dayMillis + i * step, machines[i % machines.length]!, 0)
   )
   const follows = People.graphOf(people, random)
   const community = { people, ids, follows, followers: reversed(follows) }

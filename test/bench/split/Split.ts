@@ -1,0 +1,65 @@
+/** Measures `rookery datacenters split`: what it costs the members, and what it takes off the cell. */
+import { Effect } from "effect"
+import { atMost } from "../growth/Report.ts"
+import { type Bench, type BenchOptions, partsOf, whole } from "../harness/Bench.ts"
+import type { Table } from "../harness/Table.ts"
+import * as HalfLoad from "./HalfLoad.ts"
+import * as Pause from "./Pause.ts"
+
+const pauseSecondsMax = 180
+const sizeShareMax = 0.7
+
+/** As in the published run of `growth`: about 85 requests a second. */
+const warm = { people: 400, visitsPerSecond: 9 }
+
+const pauseTables = (run: Effect.Success<ReturnType<typeof Pause.measure>>): ReadonlyArray<Table> => [{
+  title: `A split of ${run.people} people`,
+  columns: ["seconds without writes", "acknowledged posts", "lost", "seconds of the sweeps", "MB before"],
+  rows: [[run.pauseSeconds, run.acknowledged, run.lost, run.sweepSeconds, run.wholeBytes / 1e6]]
+}, {
+  title: "The halves after their sweeps",
+  columns: ["accounts", "MB", "relative to the whole", "MB of WAL in the sweep"],
+  rows: run.halves.map((
+    half
+  ) => [half.accounts, half.bytes / 1e6, half.bytes / run.wholeBytes, half.sweepWalBytes / 1e6])
+}]
+
+const loadTable = ({ halves, whole }: Effect.Success<ReturnType<typeof HalfLoad.measure>>): Table => {
+  const [before] = whole.requestByCell
+  return {
+    title: "The work of each half for warm visits, relative to the whole",
+    columns: ["statements", "buffers"],
+    rows: halves.requestByCell.map((half) => [half.statements / before!.statements, half.buffers / before!.buffers])
+  }
+}
+
+const run = Effect.fnUntraced(function*(options: BenchOptions) {
+  const { more, scale, seconds, seed } = options
+  const parts = partsOf(options, ["pause", "load"])
+  const people = Math.round(scale * whole(options, "people", 1_000_000))
+  const pause = parts.includes("pause") ? yield* Pause.measure(people, seed, more.get("keep")) : undefined
+  const load = parts.includes("load") ? yield* HalfLoad.measure({ ...warm, seconds, seed }) : undefined
+  return {
+    tables: [...pause === undefined ? [] : pauseTables(pause), ...load === undefined ? [] : [loadTable(load)]],
+    charts: [],
+    goals: pause === undefined ? [] : [
+      atMost("seconds in which a member cannot post", pause.pauseSeconds, pauseSecondsMax),
+      { what: "acknowledged posts that are lost", goal: "0", measured: `${pause.lost}`, isMet: pause.lost === 0 },
+      ...pause.halves.map(({ bytes }) =>
+        atMost("size of a half, relative to the whole", bytes / pause.wholeBytes, sizeShareMax)
+      )
+    ],
+    data: { pause, load }
+  }
+})
+
+export const split: Bench = {
+  name: "split",
+  about: "the pause and the sweep of `rookery datacenters split`, and the size and load of each half",
+  options: {
+    parts: "parts to run, separated by commas: pause, load (all)",
+    people: "people of the part pause (1,000,000 × scale)",
+    keep: "folder that keeps the loaded database for later runs"
+  },
+  run
+}
