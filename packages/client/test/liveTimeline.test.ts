@@ -247,6 +247,19 @@ it("shares one connection and one rate limit among many lists, and reads each of
   for (const list of lists) assert.strictEqual(list.getSnapshot().posts[0].favourites_count, 1)
 })
 
+it("refreshes a quiet list beside a busy one", async () => {
+  const { client, home, server, write } = await setUp([9, 8])
+  onTestFinished(client.liveFeed("soup", { pageSize: 2 }).subscribe(() => {}))
+  await pass(1_000)
+  const event = { stream: ["feed", "soup"], event: "of.a.later.version", payload: "{}" }
+  for (let second = 0; second < 300; second++) {
+    if (second === 240) server.fields = { favourites_count: 1 }
+    write(`event: watched\ndata: ${JSON.stringify(event)}\n\n`)
+    await pass(1_000)
+  }
+  assert.strictEqual(home.getSnapshot().posts[0].favourites_count, 1)
+})
+
 it("shows a like on a repost and its original, but not in custom fields that look like a post", async () => {
   const { client, emit, home, server } = await setUp([9])
   await emit("update", postOf(10, { reblog: postOf(3), custom: postOf(3) }))

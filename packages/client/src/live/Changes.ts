@@ -14,7 +14,7 @@ export interface Change {
   readonly all?: true
   readonly streams?: ReadonlyArray<string>
   readonly posts?: ReadonlyArray<string>
-  /** Whether the other lists have their periodic read now. That read has the lowest priority. */
+  /** Whether the other lists have their periodic read now. */
   readonly refreshes?: true
   /** What is known without a request: a change of one post, or its deletion. */
   readonly patch?: { readonly id: string; readonly update: (post: Status) => Status }

@@ -153,7 +153,7 @@ export const make = <Data, View>(host: Host, source: Source<Data, View>, given: 
 
   const markStale = (cause: Cause): void => {
     if (stale !== undefined && causes.indexOf(stale.cause) >= causes.indexOf(cause)) return
-    const at = cause === "event" ? Math.max(Date.now(), readAt + eventMillis) : Date.now()
+    const at = cause === "write" || cause === "demand" ? Date.now() : Math.max(Date.now(), readAt + eventMillis)
     stale = { at: Math.min(stale?.at ?? at, at), cause }
   }
 

@@ -12,7 +12,7 @@ const watchMax = 30
  * The size of a burst for each cause of a read, in minutes' worth of requests. A read waits while the lists are further
  * ahead of their average rate. With 30 requests a minute, they send at most 240 in five minutes, and a token may send 300.
  */
-const burstMinutes: Readonly<Record<Cause, number>> = { time: 1, event: 2, write: 3, demand: Infinity }
+const burstMinutes: Readonly<Record<Cause, number>> = { time: 2, event: 2, write: 3, demand: Infinity }
 
 const [pollMillisMin, pollMillisMax] = [100, 1_000]
 
