@@ -2,6 +2,7 @@ import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { once } from "node:events"
 import * as CutCells from "./CutCells.ts"
+import * as EventStream from "./EventStream.ts"
 import * as People from "./People.ts"
 
 /** Returns a function that waits for events, and checks that no others came since its last call. */
@@ -60,14 +61,26 @@ it.live(
   180_000
 )
 
-it.live("a mentioned person gets the edits of a stranger in another cell", () =>
-  Effect.gen(function*() {
-    const { ann, bob } = yield* CutCells.start()
-    const home = yield* listen(ann, "user")
-    for (const visibility of ["public", "private", "direct"]) {
-      const { id } = yield* bob.post(`${visibility} @ann`, { visibility })
-      yield* home(`notification ${visibility} @ann`)
-      yield* bob.edit(id, `still ${visibility} @ann`)
-      yield* home(`status.update still ${visibility} @ann`)
-    }
-  }), 180_000)
+it.live(
+  "strangers in another cell reach those whom they mention with edits, and a thread's watchers with replies",
+  () =>
+    Effect.gen(function*() {
+      const { ann, bob, cat } = yield* CutCells.start()
+      const home = yield* listen(ann, "user")
+      for (const visibility of ["public", "private", "direct"]) {
+        const { id } = yield* bob.post(`${visibility} @ann`, { visibility })
+        yield* home(`notification ${visibility} @ann`)
+        yield* bob.edit(id, `still ${visibility} @ann`)
+        yield* home(`status.update still ${visibility} @ann`)
+      }
+
+      // The watcher's cell has a row for none of these posts.
+      const first = yield* bob.post("first")
+      const watched = yield* EventStream.listen(ann, `/api/x/stream?watch[]=thread:${first.id}`)
+      const reply = yield* cat.post("reply", { in_reply_to_id: first.id })
+      const answer = yield* bob.post("answer", { in_reply_to_id: reply.id })
+      const events = yield* People.until("both replies", watched, ({ length }) => length >= 2)
+      assert.sameMembers(events.map(({ data }) => JSON.parse(JSON.parse(data).payload).id), [reply.id, answer.id])
+    }),
+  180_000
+)

@@ -68,7 +68,10 @@ export const postEvent = (
     event: { kind, accountId: String(author) }
   })
 
-export type NewPost = Pick<Post, "id" | "author"> & Partial<Pick<Post, "replyTo" | "visibility">>
+export type NewPost = Pick<Post, "id" | "author"> & Partial<Pick<Post, "replyTo" | "visibility">> & {
+  /** The first post of its thread. */
+  readonly conversation?: PostId | null
+}
 
 const isReply = ({ replyTo = null }: NewPost): boolean => replyTo !== null
 
@@ -78,7 +81,8 @@ const postedMessage = (posts: ReadonlyArray<NewPost>): BusMessages.Invalidation 
   postIds: posts.map(({ id }) => String(id)),
   ...posts.every(({ visibility }) => visibility !== undefined) &&
     { areOpen: posts.map(({ visibility }) => isVisibleToAnyone(visibility!)) },
-  ...posts.some(isReply) && { areReplies: posts.map(isReply) }
+  ...posts.some(isReply) &&
+    { threadPosts: posts.map((post) => isReply(post) ? String(post.conversation ?? post.id) : null) }
 })
 
 export const authorsPosted = (bus: Bus["Service"], posts: ReadonlyArray<NewPost>): Effect.Effect<void> =>

@@ -46,8 +46,11 @@ export const AuthorsPosted = Schema.Struct({
    * counters.
    */
   areOpen: Schema.optionalKey(Schema.Array(Schema.Boolean)),
-  /** Whether each post is a reply, for the clients that watch its thread. Missing if none is. 0.11 does not send it. */
-  areReplies: Schema.optionalKey(Schema.Array(Schema.Boolean))
+  /**
+   * For each reply, a post by which its thread can be found, and null for other posts. It is the first post if the reply
+   * may have no row here, and otherwise the reply itself. Missing if there is no reply. 0.11 does not send it.
+   */
+  threadPosts: Schema.optionalKey(Schema.Array(Schema.NullOr(Schema.String)))
 })
 
 /** An operator imported posts. They may be by any account. */

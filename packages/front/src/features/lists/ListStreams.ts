@@ -27,7 +27,8 @@ export interface ListStreams {
    * such list.
    */
   readonly start: (client: Client.Client, stream: string) => void
-  readonly posted: (author: bigint, post: bigint, isReply?: boolean) => void
+  /** For a reply, `threadPost` is a post by which its thread can be found. */
+  readonly posted: (author: bigint, post: bigint, threadPost?: bigint) => void
   readonly changed: (kind: "edit" | "delete", author: bigint, post: bigint) => void
   /** Loads the members of a list again. Without an id, announcements may have been lost: it closes all their streams. */
   readonly reload: (list?: bigint) => void

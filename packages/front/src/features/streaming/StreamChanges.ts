@@ -1,4 +1,5 @@
 /** What open streams do when something changes. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Listener } from "../../cache/Invalidations.ts"
 import type { StreamingServer } from "./StreamingServer.ts"
 
@@ -19,8 +20,10 @@ export const listener = (
     reactions.changed(postIds)
     if (event !== undefined) lists.changed(event.kind, BigInt(event.accountId), BigInt(postIds[0]!))
   },
-  AuthorsPosted: ({ accountIds, areReplies, postIds }) =>
-    accountIds.forEach((id, i) => lists.posted(BigInt(id), BigInt(postIds[i] ?? 0), areReplies?.[i])),
+  AuthorsPosted: ({ accountIds, postIds, threadPosts }) =>
+    accountIds.forEach((id, i) =>
+      lists.posted(BigInt(id), BigInt(postIds[i] ?? 0), Snowflake.parse(threadPosts?.[i] ?? ""))
+    ),
   AccountChanged: ({ accountIds }) => accountIds.forEach((id) => check.ofAccount(BigInt(id))),
   RelationChanged: ({ listId }) => {
     if (listId !== undefined) lists.reload(BigInt(listId))

@@ -74,29 +74,29 @@ export const addTo = (lists: ListStreams, deps: Needs): ListStreams => {
   const inThread: PostSender.Destination["rule"] = (viewer, item) =>
     Effect.map(Rules.visible(deps, visiting(viewer, item.group?.row.id), [item], "offered", "thread"), isNotEmpty)
 
-  const sendToThread = Effect.fnUntraced(function*(kind: PostSender.Kind, post: bigint) {
-    const key = `thread:${yield* deps.reader.threads.firstPostOfId(PostId.make(post))}`
+  const sendToThread = Effect.fnUntraced(function*(kind: PostSender.Kind, post: bigint, threadPost: bigint) {
+    const key = `thread:${yield* deps.reader.threads.firstPostOfId(PostId.make(threadPost))}`
     if (deps.subscriptions.has(key)) yield* sendTo(key, inThread, kind, post)
   }, Effect.catch((error) => Effect.logWarning("could not find the thread of a post for its watchers", error)))
 
-  const announce = (kind: PostSender.Kind, author: bigint, post: bigint, mayBeInThread: boolean): void => {
+  const announce = (kind: PostSender.Kind, author: bigint, post: bigint, threadPost: bigint | undefined): void => {
     if (deps.subscriptions.size === 0) return
     const key = `account:${author}`
     if (deps.subscriptions.has(key) && (kind === "edit" || !RecentKeys.isRepeat(recent, `${key} ${post}`, recentMax))) {
       deps.run(sendTo(key, onProfile, kind, post))
     }
-    if (mayBeInThread && deps.subscriptions.has(anyThread)) deps.run(sendToThread(kind, post))
+    if (threadPost !== undefined && deps.subscriptions.has(anyThread)) deps.run(sendToThread(kind, post, threadPost))
   }
 
   return {
     ...lists,
-    posted: (author, post, isReply = false) => {
+    posted: (author, post, threadPost) => {
       lists.posted(author, post)
-      if (Snowflake.millisOf(post) >= Date.now() - liveMillis) announce("update", author, post, isReply)
+      if (Snowflake.millisOf(post) >= Date.now() - liveMillis) announce("update", author, post, threadPost)
     },
     changed: (kind, author, post) => {
       lists.changed(kind, author, post)
-      if (kind === "edit") announce(kind, author, post, true)
+      if (kind === "edit") announce(kind, author, post, post)
     }
   }
 }
