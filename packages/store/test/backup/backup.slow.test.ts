@@ -125,7 +125,10 @@ describe("a restored database", () => {
           "CREATE TABLE todo AS SELECT 1 AS n",
           "ALTER TABLE accounts ADD COLUMN shoe_size serial"
         ])
+        // Today's archiving needs a column that this schema lacks.
+        yield* runAll(["ALTER TABLE past_parts ADD COLUMN is_rewrite boolean"])
         assert.strictEqual((yield* Effect.andThen(step(before()), step(before()))).did, "copied")
+        yield* runAll(["ALTER TABLE past_parts DROP COLUMN is_rewrite"])
         return yield* save(Effect.void)
       }))
       yield* inNewDatabase(Effect.gen(function*() {
