@@ -9,6 +9,7 @@ export const posts = async ({ ann, bob, cat, dan, eve, fay, members, servers, vi
   await bob("GET v1/timelines/home")
   await bob(`GET v1/accounts/${idOf(bob)}/statuses`)
   await members(`GET ${path}`)
+  await ann(`GET ${path}?count_views=false`)
 
   await ann(`POST ${path}/favourite`)
   await ann(`GET ${path}/favourited_by`)

@@ -200,6 +200,8 @@ export const streams = async ({ ann, bob, cat, members, settle, visitors }: Cast
   await settle()
   for (const close of again) await close(1, steady)
   await remote(0, steady)
-  const resumed = await ann.listen(`x/stream?cursor=${cursors[Object.keys(eventCounts).indexOf("x/stream")]}`)
+  const cursor = cursors[Object.keys(eventCounts).indexOf("x/stream")]
+  // A watched stream has no cursor, so it repeats nothing.
+  const resumed = await ann.listen(`x/stream?cursor=${cursor}&watch=group:${group.id}`)
   await resumed(1, (events) => steady(events.filter((event) => JSON.stringify(event).includes("On air again"))))
 }
