@@ -251,7 +251,8 @@ it("refreshes a quiet list beside a busy one", async () => {
   const { client, home, server, write } = await setUp([9, 8])
   onTestFinished(client.liveFeed("soup", { pageSize: 2 }).subscribe(() => {}))
   await pass(1_000)
-  const event = { stream: ["feed", "soup"], event: "of.a.later.version", payload: "{}" }
+  // An edit of an unknown post makes only the feed stale.
+  const event = { stream: ["feed", "soup"], event: "status.update", payload: JSON.stringify(postOf(20)) }
   for (let second = 0; second < 300; second++) {
     if (second === 240) server.fields = { favourites_count: 1 }
     write(`event: watched\ndata: ${JSON.stringify(event)}\n\n`)
