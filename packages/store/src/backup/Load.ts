@@ -5,6 +5,7 @@ import { migrate, migrateTo } from "../db/Migrate.ts"
 import * as OnlineChanges from "../db/online/OnlineChanges.ts"
 import { partitionOptions, schemaLock } from "../db/Partitions.ts"
 import { texts } from "../db/Statement.ts"
+import { sharedHolder } from "../ids/MachineRanges.ts"
 import { renumberChanges } from "../search/SearchIndex.ts"
 import {
   allTables,
@@ -84,6 +85,12 @@ const forgetUnfinishedArchive = [
 ]
 
 /**
+ * The processes that ran during the backup do not use this database. With their leases, it would keep what only their
+ * release needs. The high waters stay, so no id is used twice.
+ */
+const endLeases = `UPDATE machine_leases SET expires_at = 0 WHERE holder <> '${sharedHolder}'`
+
+/**
  * Builds the schema of the backup, loads the rows, and migrates to the schema of this version. `onIndexed` gets the
  * share of finished indexes. Returns the tables and columns that it left out because no migration creates them: an
  * operator had added them.
@@ -124,6 +131,7 @@ export const load = Effect.fnUntraced(
       ...keysAndIndexes,
       ...layout.triggers.filter(isKnown).map(({ definition }) => definition),
       ...(tables.has("past_parts") ? forgetUnfinishedArchive : []),
+      endLeases,
       `ANALYZE ${[...tables.keys()].map(quoted).join(", ")}`
     ]
     for (const [index, statement] of last.entries()) {

@@ -115,6 +115,19 @@ describe("a restored database", () => {
       yield* eventuallyAnswers(findAll(ada.id, "egret"), [written.id])
     })))
 
+  it.live("counts no process of the backed-up server as running, and keeps the high waters of their ids", () =>
+    inNewDatabase(Effect.gen(function*() {
+      const soon = Date.now() + 3_600_000
+      yield* runAll([
+        `INSERT INTO machine_leases (machine, holder, expires_at, high_water)
+          VALUES (3, 'earlier/1', ${soon}, ${soon}), (4, 'shared', ${soon}, 1)`
+      ])
+      yield* restore(yield* save(Effect.void))
+      assert.isEmpty(yield* values("SELECT holder FROM process_levels()"))
+      assert.deepStrictEqual(yield* values("SELECT high_water::float8 FROM machine_leases WHERE machine = 3"), [soon])
+      assert.deepStrictEqual(yield* values("SELECT expires_at::float8 FROM machine_leases WHERE machine = 4"), [soon])
+    })))
+
   it.live("gets the current schema from an older one, starts a half-archived month again, and names foreign tables", () =>
     Effect.gen(function*() {
       const saved = yield* inNewDatabase(Effect.gen(function*() {
