@@ -16,6 +16,7 @@ import { growth, growthEight, growthLarge, growthTwo, growthWarm } from "./Growt
 import { clients, loneWrites, million, web } from "./OneProcess.ts"
 import { peak, peakClients } from "./Peak.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
+import { splitLoad, splitPause } from "./Split.ts"
 import { stars } from "./Stars.ts"
 import { surge } from "./Surge.ts"
 
@@ -212,6 +213,8 @@ export const runs = {
   growthEight,
   growth,
   growthLarge,
+  splitPause,
+  splitLoad,
   cells,
   gossip,
   twitter: replayOf(

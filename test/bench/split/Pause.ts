@@ -46,6 +46,22 @@ const figuresOf = ({ sql }: RunningCell) =>
     ([row]) => row!
   )
 
+/** Bytes with indexes and partitions, by table. */
+const tablesOf = ({ sql }: RunningCell) =>
+  Effect.map(
+    sql<{ name: string; bytes: number }>`
+      SELECT coalesce(pg_partition_root(oid), oid)::regclass::text AS name, sum(pg_total_relation_size(oid))::float8 AS bytes
+      FROM pg_class WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace GROUP BY 1`,
+    (rows): Readonly<Record<string, number>> => Object.fromEntries(rows.map(({ bytes, name }) => [name, bytes]))
+  )
+
+/** The least that a half can take on disk. `VACUUM FULL` locks each table, so no server could afford it beside traffic. */
+const compact = Effect.fnUntraced(function*(half: RunningCell) {
+  yield* half.processes[0]!.stop
+  yield* half.sql`VACUUM FULL`
+  return { compactBytes: (yield* figuresOf(half)).bytes, compactTables: yield* tablesOf(half) }
+})
+
 const longestGap = (times: ReadonlyArray<number>): number =>
   Math.max(...times.slice(1).map((time, i) => time - times[i]!))
 
@@ -66,7 +82,7 @@ export const measure = Effect.fnUntraced(function*(people: number, seed: number,
   const standby = yield* EmbeddedPostgres.start({ folder: standbyFolder, settings })
   const env = { ...serverSettings, DATA_DIR: yield* temporaryFolder, DATABASE_URL: url }
   const whole = yield* Operator.start("whole", yield* findFreePort, env)
-  const before = yield* figuresOf(whole)
+  const [before, wholeTables] = [yield* figuresOf(whole), yield* tablesOf(whole)]
 
   const writers = (yield* logIn(whole)).map((person) => ({ person, posts: [] as Array<{ id: string; at: number }> }))
   // A post that fails was not acknowledged. It shows as a gap between those that were.
@@ -94,6 +110,7 @@ export const measure = Effect.fnUntraced(function*(people: number, seed: number,
   yield* Fiber.interrupt(writing)
   yield* untilAllWrite
   const after = yield* Effect.forEach(halves, figuresOf)
+  const tables = yield* Effect.forEach(halves, tablesOf)
 
   const acknowledged = writers.flatMap(({ person, posts }) => posts.map(({ id }) => ({ person, id })))
   const [, lost] = yield* Effect.partition(
@@ -101,6 +118,8 @@ export const measure = Effect.fnUntraced(function*(people: number, seed: number,
     ({ id, person }) => Visits.request(whole.port, person, `statuses/${id}`),
     { concurrency: 8 }
   )
+  yield* say("compacting the halves")
+  const compacted = yield* Effect.forEach(halves, compact, { concurrency: 2 })
   return {
     people,
     pauseSeconds: Math.max(...writers.map(({ posts }) => longestGap(posts.map(({ at }) => at)))) / 1_000,
@@ -108,6 +127,13 @@ export const measure = Effect.fnUntraced(function*(people: number, seed: number,
     lost: lost.length,
     sweepSeconds: Duration.toSeconds(sweep),
     wholeBytes: before.bytes,
-    halves: after.map(({ accounts, bytes, wal }, i) => ({ accounts, bytes, sweepWalBytes: wal - atStart[i]!.wal }))
+    wholeTables,
+    halves: after.map(({ accounts, bytes, wal }, i) => ({
+      accounts,
+      bytes,
+      tables: tables[i]!,
+      sweepWalBytes: wal - atStart[i]!.wal,
+      ...compacted[i]!
+    }))
   }
 }, Effect.scoped)

@@ -12,19 +12,38 @@ const sizeShareMax = 0.7
 /** As in the published run of `growth`: about 85 requests a second. */
 const warm = { people: 400, visitsPerSecond: 9 }
 
-const pauseTables = (run: Effect.Success<ReturnType<typeof Pause.measure>>): ReadonlyArray<Table> => [{
+export interface SplitData {
+  readonly pause: Effect.Success<ReturnType<typeof Pause.measure>> | undefined
+  readonly load: Effect.Success<ReturnType<typeof HalfLoad.measure>> | undefined
+}
+
+const shownTables = 8
+
+const pauseTables = (run: NonNullable<SplitData["pause"]>): ReadonlyArray<Table> => [{
   title: `A split of ${run.people} people`,
   columns: ["seconds without writes", "acknowledged posts", "lost", "seconds of the sweeps", "MB before"],
   rows: [[run.pauseSeconds, run.acknowledged, run.lost, run.sweepSeconds, run.wholeBytes / 1e6]]
 }, {
   title: "The halves after their sweeps",
-  columns: ["accounts", "MB", "relative to the whole", "MB of WAL in the sweep"],
+  columns: ["accounts", "MB", "relative to the whole", "the same after VACUUM FULL", "MB of WAL in the sweep"],
   rows: run.halves.map((
     half
-  ) => [half.accounts, half.bytes / 1e6, half.bytes / run.wholeBytes, half.sweepWalBytes / 1e6])
+  ) => [
+    half.accounts,
+    half.bytes / 1e6,
+    half.bytes / run.wholeBytes,
+    half.compactBytes / run.wholeBytes,
+    half.sweepWalBytes / 1e6
+  ])
+}, {
+  title: "MB of the old half's largest tables, with their indexes",
+  columns: ["table", "before", "after the sweep", "after VACUUM FULL"],
+  rows: Object.entries(run.halves[0]!.tables).toSorted(([, a], [, b]) => b - a).slice(0, shownTables).map((
+    [name, bytes]
+  ) => [name, run.wholeTables[name]! / 1e6, bytes / 1e6, run.halves[0]!.compactTables[name]! / 1e6])
 }]
 
-const loadTable = ({ halves, whole }: Effect.Success<ReturnType<typeof HalfLoad.measure>>): Table => {
+const loadTable = ({ halves, whole }: NonNullable<SplitData["load"]>): Table => {
   const [before] = whole.requestByCell
   return {
     title: "The work of each half for warm visits, relative to the whole",
@@ -49,7 +68,7 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
         atMost("size of a half, relative to the whole", bytes / pause.wholeBytes, sizeShareMax)
       )
     ],
-    data: { pause, load }
+    data: { pause, load } satisfies SplitData
   }
 })
 
