@@ -12,7 +12,7 @@ it("a post that a filter hides after an update leaves home with its reposts, but
     for (const key of keys) queries.setQueryData(key, { items })
     removeIfHidden(
       queries,
-      { ...post, filtered: [{ filter: { filterAction, context: [context] } }] } as unknown as Post
+      { ...post, filtered: [{ filter: { title: "x", filterAction, context: [context] } }] } as unknown as Post
     )
     return keys.map((key) => queries.getQueryData<{ items: unknown }>(key)!.items)
   }

@@ -166,7 +166,7 @@ test("home loses and gains posts in place as far as the reader looks, and newer 
 
 test("changed filters reach the posts that stand above replies in home, and the summary of a break", async () => {
   const { queries, readsOf, receive, server } = await openTab(downFrom(5_530, 30), [5_401, 5_402, 5_403])
-  const match = (filterAction) => [{ filter: { context: ["home"], filterAction } }]
+  const match = (filterAction) => [{ filter: { title: "x", context: ["home"], filterAction } }]
   setParents(queries, [post(5_401), post(5_402)])
   queries.setQueryData(awayKey, { items: [post(5_403)] })
   server.filtered = { 5_401: match("hide"), 5_402: match("warn"), 5_403: match("hide") }
@@ -175,10 +175,20 @@ test("changed filters reach the posts that stand above replies in home, and the 
   expect(queries.getQueryData(awayKey).items).toMatchObject([{ filtered: match("hide") }])
 })
 
+test("a new filter reaches a ranking, which is never read again", async () => {
+  const { queries, readsOf, receive, server } = await openTab([5_652, 5_651])
+  const key = ["posts", { kind: "popular" }]
+  queries.setQueryData(key, { pages: [{ items: [post(5_652), post(5_651)] }], pageParams: [undefined] })
+  const match = (filterAction) => [{ filter: { title: "x", context: ["public"], filterAction } }]
+  server.filtered = { 5_652: match("hide"), 5_651: match("warn") }
+  await readsOf(() => receive("filters_changed"))
+  expect(queries.getQueryData(key).pages[0].items).toMatchObject([{ id: "5651", filtered: match("warn") }])
+})
+
 test("a filter that hides a quoted post does not make it look deleted above a reply", async () => {
   const { queries, readsOf, receive, server } = await openTab([5_602, 5_601])
   setParents(queries, [{ ...post(5_590), quote: { state: "accepted", quotedStatus: post(5_601) } }])
-  server.filtered = { 5_601: [{ filter: { context: ["home"], filterAction: "hide" } }] }
+  server.filtered = { 5_601: [{ filter: { title: "x", context: ["home"], filterAction: "hide" } }] }
   await readsOf(() => receive("filters_changed"))
   expect(queries.getQueryData(parentsKey)[0].quote).toMatchObject({
     quotedStatus: { filtered: server.filtered[5_601] }

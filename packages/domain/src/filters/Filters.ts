@@ -226,6 +226,10 @@ export const toReport = (matches: ReadonlyArray<FilterMatch>): ReadonlyArray<Fil
   }))
 }
 
+/** Whether the matches remove the post from pages of every kind. */
+export const hideEverywhere = (matches: ReadonlyArray<FilterMatch>): boolean =>
+  filterContexts.every((context) => matches.some((match) => hides(match, context)))
+
 /** Whether a match removes the post from pages of this kind. */
 export const hides = ({ filter }: FilterMatch, context: FilterContext): boolean =>
   filter.action === "hide" && filter.contexts.includes(context)

@@ -1,4 +1,5 @@
 /** Steps that several routes share. */
+import type { FilterMatcher } from "@rookery/domain/filters/Filters"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
@@ -183,6 +184,15 @@ export const tagList = (
       featuring: featured.has(tag.id)
     }))
   })
+
+/** Undefined for a visitor, and for a member without filters. */
+export const filtersOf = (
+  deps: Pick<Deps, "blocksAndMutes">,
+  viewer: Account | undefined
+): Effect.Effect<FilterMatcher | undefined, StoreError> =>
+  viewer === undefined
+    ? Effect.undefined
+    : Effect.map(deps.blocksAndMutes.of(viewer, () => []), ({ filters }) => filters)
 
 /** The absolute URL of a request, for `Link` headers. */
 export const addressOf = (deps: Pick<Deps, "settings">, request: Request): string =>

@@ -12,7 +12,6 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Activities from "../features/activities/Activities.ts"
 import type { Account } from "../features/auth/Identity.ts"
-import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
 import type { Status } from "../features/posts/PostSchemas.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
@@ -98,6 +97,8 @@ export interface Timeline<E> {
   readonly viewer: Account | undefined
   readonly skeleton: SkeletonRead<E>
   readonly context: DisplayContext
+  /** As in `Reader.visible`. */
+  readonly filterContext?: FilterContext | null
   /** How many more ids than the limit a page of one's own timeline reads at first. */
   readonly spare?: number
   /** Set if `skeleton` knows only local rows, so that other datacenters may have more. */
@@ -171,7 +172,7 @@ export const make = (
         ? query
         : { ...query, shownTo: { viewer: viewer?.id, context, visits: viewer?.visits } }
     )
-    const shown = yield* visible(viewer, ids, context, usualContexts[context], readsRepliesTo)
+    const shown = yield* visible(viewer, ids, context, timeline.filterContext, readsRepliesTo)
     return {
       items: belongs === undefined ? shown : shown.filter(belongs),
       newest: ids[0],

@@ -1,8 +1,10 @@
 /** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { InfiniteData, Query, QueryClient, QueryFilters } from "@tanstack/react-query"
+import { contextOf, filterOf } from "../filters/Contexts.ts"
 import { groupOf } from "../groups/Group.ts"
 import { quotedIn } from "../quotes/Quoted.ts"
+import type { Kind } from "../timelines/Kind.ts"
 import type { Post, SearchResults, Thread } from "./Api.ts"
 import type { Page } from "./Pages.ts"
 import type { TimelineName } from "./TimelineName.ts"
@@ -96,7 +98,7 @@ export const changeIn = (queries: QueryClient, queryKey: ReadonlyArray<unknown>,
   changeAll(queries, { queryKey }, (post) => post.id === id, change, true)
 
 /** Removes a post and its reposts from the timelines of these kinds. Quotes of it stay. */
-const removeFrom = (queries: QueryClient, kinds: ReadonlyArray<TimelineName["kind"]>, id: string): void => {
+export const removeFrom = (queries: QueryClient, kinds: ReadonlyArray<Kind>, id: string): void => {
   const isIt = (post: Post): boolean => (post.reblog ?? post).id === id
   const matches: Matches = (post) => isIt(post) || quotedIn(post.reblog ?? post)?.id === id
   for (const kind of kinds) {
@@ -104,11 +106,15 @@ const removeFrom = (queries: QueryClient, kinds: ReadonlyArray<TimelineName["kin
   }
 }
 
-/** Removes a post from home and lists if a filter hides it there now, as when its card has arrived. */
-export const removeIfHidden = (queries: QueryClient, { filtered, id }: Post): void => {
-  const isHidden = filtered?.some(({ filter }) => filter.filterAction === "hide" && filter.context.includes("home"))
-  if (isHidden) removeFrom(queries, ["home", "list"], id)
-}
+/** Timelines that are never read again, since their order must hold still. */
+export const rankings: ReadonlyArray<Kind> = ["forYou", "popular", "community", "link"]
+
+/** Removes a post from those of these timelines in which a filter hides it now, as when its card has arrived. */
+export const removeIfHidden = (
+  queries: QueryClient,
+  post: Post,
+  kinds: ReadonlyArray<Kind> = ["home", "list", "public", "tag", "account", ...rankings]
+): void => removeFrom(queries, kinds.filter((kind) => filterOf(post, contextOf(kind), ["hide"]) !== undefined), post.id)
 
 /** Removes a post from the timelines that have only public posts, if its author has given it fewer readers. */
 export const removeIfNarrowed = (queries: QueryClient, { id, visibility }: Post): void => {

@@ -1,7 +1,7 @@
 /** Knows which loaded data is stale. `Reloading.ts` and `streaming/Revalidation.ts` read it again when it is shown. */
 import { type InfiniteData, partialMatchKey, type Query, type QueryClient, type QueryKey } from "@tanstack/react-query"
 import { makePace } from "../streaming/Pace.ts"
-import { forgetUnavailable, postsOf } from "./Cache.ts"
+import { forgetUnavailable, postsOf, rankings } from "./Cache.ts"
 import { type Change, only, postContents, timelines } from "./Changes.ts"
 import type { Page } from "./Pages.ts"
 
@@ -37,7 +37,7 @@ const neverStale = [
   // No write of the app changes them, or they poll.
   ...["emoji", "preview", "push", "cluster", "cluster-way"].map((name) => [name]),
   // Their order is a ranking, which must hold still, or they are a single post.
-  ...timelines("forYou", "popular", "community", "search", "link"),
+  ...timelines(...rankings, "search"),
   ...["search", "later-replies", "one"].map((name) => ["posts", name])
 ]
 

@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isComplete, itemsOf } from "../api/Pages.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { useFilter } from "../filters/Contexts.ts"
 import { kindOf } from "../media/Kind.ts"
 import { polled, requestsQuery } from "../notifications/Requests.ts"
 import { ask } from "../parts/Ask.tsx"
@@ -63,7 +64,7 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
   const { isUnread, last } = chat
   const others = chat.people.filter(({ id }) => id !== me.id)
   const names = titleOf(others, locale, chat.goneCount)
-  const text = last.spoilerText || excerpt(withoutAddress(last.content), excerptMax) ||
+  const text = useFilter(last) || last.spoilerText || excerpt(withoutAddress(last.content), excerptMax) ||
     (last.mediaAttachments.length > 0 ? kindOf(last.mediaAttachments[0]!, words) : excerpt(last.content, excerptMax))
   return (
     <article className={isUnread ? "conversation conversation-unread" : "conversation"}>

@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Name } from "../community/CustomEmoji.tsx"
+import { useFilter } from "../filters/Contexts.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
@@ -30,11 +31,12 @@ const quoteMax = 80
 const Quote = ({ id }: { readonly id: string }): ReactNode => {
   const { data: post } = useQuery(postQuery(useApi(), id))
   const { words } = useLocale()
+  const filter = useFilter(post)
   if (post === undefined || post.visibility === "direct") return null
   return (
     <a className="bubble-quote" href={pathOfPost(post)}>
       {words.replyTo(`@${post.account.acct}`)}
-      <span dir={directionOfHtml(post.content)}>{post.spoilerText || excerpt(post.content, quoteMax)}</span>
+      <span dir={directionOfHtml(post.content)}>{filter || post.spoilerText || excerpt(post.content, quoteMax)}</span>
     </a>
   )
 }

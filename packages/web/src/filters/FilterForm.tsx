@@ -17,7 +17,7 @@ import { say } from "../parts/Messages.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
-import { changesOf, linesOf } from "./Keywords.ts"
+import { changesOf, linesOf, nameOf, titleOf } from "./Keywords.ts"
 
 /** Seconds; 0 is without end. */
 const durations = [0, 3_600, 86_400, 604_800, 2_592_000] as const
@@ -34,7 +34,7 @@ const valuesOf = (form: FormData, before: Filter | undefined) => {
   const title = String(form.get("title")).trim()
   const duration = form.get("duration")
   return {
-    title: TextLength.cut(title === "" ? lines.join(", ") : title, titleMax),
+    title: title === "" ? titleOf(lines) : TextLength.cut(title, titleMax),
     context: form.getAll("context") as Array<FilterContext>,
     filterAction: form.get("action") as FilterAction,
     keywordsAttributes: changesOf(before?.keywords ?? [], lines, form.has("whole")),
@@ -129,7 +129,7 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
           className="input"
           name="title"
           {...limitedTo(titleMax)}
-          defaultValue={filter?.title}
+          defaultValue={filter && nameOf(filter)}
           aria-describedby="filter-title-hint"
           dir="auto"
           autoComplete="off"

@@ -1,7 +1,7 @@
 /** Says why a post is in "For you", and lets the reader ask for less of it. */
 import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
-import { changeIn } from "../api/Cache.ts"
+import { removeFrom } from "../api/Cache.ts"
 import { groupOf } from "../groups/Group.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
@@ -11,7 +11,7 @@ import { textsOf } from "../words/Areas.ts"
 import { reasons as postReasons } from "../words/en/community/reasons.ts"
 import { forYou } from "../words/en/forYou.ts"
 import type { Words } from "../words/Words.ts"
-import { type Reason, routesOf, timelineKey } from "./Queries.ts"
+import { type Reason, routesOf } from "./Queries.ts"
 
 const unknownReason = (words: Words): string => textsOf(words, "reasons", postReasons).whyUnknown
 
@@ -47,7 +47,7 @@ export const forYouItems = ({ api, post, queries, words }: Context): ReadonlyArr
   }
   const showLess = async (): Promise<void> => {
     await routes.showLess.create(about)
-    changeIn(queries, timelineKey, post.id, () => undefined)
+    removeFrom(queries, ["forYou", "popular", "community"], post.id)
     const undo = (): void => void routes.showLess.remove(about).then(() => say(words.saved), failed)
     say(texts.showingLess, { label: words.write.undo, run: undo })
   }

@@ -4,6 +4,7 @@ import type { Picture, Post } from "../api/Api.ts"
 import { wantsStillPictures } from "../Appearance.ts"
 import { isFile } from "../files/Attached.ts"
 import { FileRows } from "../files/FileRows.tsx"
+import { useFilter } from "../filters/Contexts.ts"
 import { Late } from "../parts/Late.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
@@ -85,18 +86,18 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
 
 export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const { filtered, mediaAttachments, sensitive, spoilerText } = post
+  const { mediaAttachments, sensitive, spoilerText } = post
   const pictures = mediaAttachments.filter((one) => !isFile(one))
   const [open, setOpen] = useState<number>()
   const close = (): void => setOpen(undefined)
-  const [isShown, setShown] = useState(
-    (!sensitive || spoilerText !== "") && !filtered?.some(({ filter }) => filter.filterAction === "blur")
-  )
+  const [isUncovered, setUncovered] = useState(false)
+  const isBlurred = useFilter(post, ["blur"]) !== undefined
+  const isShown = isUncovered || ((!sensitive || spoilerText !== "") && !isBlurred)
   if (mediaAttachments.length === 0) return null
   if (!isShown) {
     const { sensitiveClip, sensitiveFile } = words.viewer
     return (
-      <button type="button" className="picture-cover" onClick={() => setShown(true)}>
+      <button type="button" className="picture-cover" onClick={() => setUncovered(true)}>
         {pictures.length === 0 ? sensitiveFile : pictures.some(isClip) ? sensitiveClip : words.sensitive} ·{" "}
         {words.showAnyway}
       </button>

@@ -8,6 +8,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { withoutFirstName } from "../conversations/Chats.ts"
+import { useFilter } from "../filters/Contexts.ts"
 import { MatchContext } from "../navigation/Page.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
@@ -39,8 +40,9 @@ const Request = ({ request }: { readonly request: Entity<"NotificationRequest"> 
       if (isAccepted && !isInSafetyMode) say(notifiedOf(words).accepted(nameOf(account)))
     }, (error: unknown) => say(explainFailure(error, words)))
   }
+  const filter = useFilter(lastStatus)
   const text = lastStatus
-    ? lastStatus.spoilerText || excerpt(withoutFirstName(lastStatus.content, me.acct), excerptMax)
+    ? filter ?? (lastStatus.spoilerText || excerpt(withoutFirstName(lastStatus.content, me.acct), excerptMax))
     : notifiedOf(words).count(Number(notificationsCount))
   return (
     <PersonRow account={account} reason={text}>

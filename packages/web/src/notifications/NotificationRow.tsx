@@ -9,6 +9,7 @@ import { wasDeleted } from "../api/Cache.ts"
 import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Name } from "../community/CustomEmoji.tsx"
+import { useFilter } from "../filters/Contexts.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { Sentence } from "../parts/Sentence.tsx"
@@ -67,7 +68,7 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
 /** The beginning of a post. What a filter or a content warning covers stays covered. */
 const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const text = post.filtered?.[0]?.filter.title ??
+  const text = useFilter(post) ??
     (post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words))
   const lang = post.language ?? undefined
   return <a className="notification-post" href={pathOfPost(post)} dir={directionOf(text)} lang={lang}>{text}</a>

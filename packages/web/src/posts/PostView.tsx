@@ -4,6 +4,7 @@ import type { Post } from "../api/Api.ts"
 import { isMessage, visibilityOf } from "../audience/Visibility.ts"
 import { Name } from "../community/CustomEmoji.tsx"
 import { withoutFirstName } from "../conversations/Chats.ts"
+import { useFilter } from "../filters/Contexts.ts"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { GroupNote } from "../groups/GroupNote.tsx"
 import { IfImportant } from "../groups/important/IfImportant.tsx"
@@ -42,6 +43,7 @@ const renderQuoted = (post: Post): ReactNode => (
 
 export const Content = ({ isMain, isQuoted, post }: ContentProps): ReactNode => {
   const words = useWords()
+  const filter = useFilter(post)
   const content = (
     <>
       <PostText post={post} isWhole={isMain} />
@@ -62,10 +64,9 @@ export const Content = ({ isMain, isQuoted, post }: ContentProps): ReactNode => 
         {content}
       </details>
     )
-  const match = post.filtered?.find(({ filter }) => filter.filterAction === "warn")
-  return match === undefined ? covered : (
+  return filter === undefined ? covered : (
     <details className="post-warning">
-      <summary dir="auto">{words.filteredBy(match.filter.title)}</summary>
+      <summary dir="auto">{words.filteredBy(filter)}</summary>
       {covered}
     </details>
   )

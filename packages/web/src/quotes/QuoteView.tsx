@@ -1,6 +1,7 @@
 /** The quoted post below the text of a post, or why it is not there. */
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
+import { useFilter } from "../filters/Contexts.ts"
 import { pathOfPost } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { quotedIdIn, quotedIn } from "./Quoted.ts"
@@ -13,6 +14,7 @@ interface QuoteViewProps {
 
 export const QuoteView = ({ post, render }: QuoteViewProps): ReactNode => {
   const { filteredBy, quote: words } = useWords()
+  const hiding = useFilter(quotedIn(post), ["hide"])
   if (!post.quote) return null
   const { state } = post.quote
   const [quoted, id] = [quotedIn(post), quotedIdIn(post)]
@@ -20,8 +22,7 @@ export const QuoteView = ({ post, render }: QuoteViewProps): ReactNode => {
   // A post's address with another name leads to the right one.
   const path = pathOfPost(quoted ?? { account: post.account, id })
   if (quoted === undefined || render === undefined) return <a className="quote" href={path}>{words.link}</a>
-  const hiding = quoted.filtered?.find(({ filter }) => filter.filterAction === "hide")
-  if (hiding !== undefined) return <p className="quote quiet" dir="auto">{filteredBy(hiding.filter.title)}</p>
+  if (hiding !== undefined) return <p className="quote quiet" dir="auto">{filteredBy(hiding)}</p>
   const card = <blockquote className="quote" cite={path} data-href={path}>{render(quoted)}</blockquote>
   return state !== "muted_account" ? card : (
     <details className="post-warning">

@@ -1,13 +1,12 @@
 /** Reads loaded posts again, and changes or removes them in every list. */
 import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
-import { changeIn, changePost, findPost, postsOf, removeIfNarrowed, removePost } from "../api/Cache.ts"
+import { changePost, findPost, postsOf, rankings, removeIfHidden, removeIfNarrowed, removePost } from "../api/Cache.ts"
 import { lacksViewerState, partialHeader } from "../api/Pages.ts"
 import { writeCount } from "../api/Requests.ts"
 import { staleOf } from "../api/Staleness.ts"
 import { withFresh } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
-import { awayKey } from "../timelines/Away.ts"
 import { mayShow, parentsKey } from "../timelines/Parents.ts"
 
 const viewerState: ReadonlySet<string> = new Set(["favourited", "reblogged", "bookmarked"])
@@ -19,18 +18,14 @@ const changesSince = (before: Post | undefined, now: Post | undefined): Partial<
   )
 
 const show = (queries: QueryClient, post: Post): void => {
-  // Filters apply to some lists only, and only profiles know of pins.
-  const { filtered: matches, pinned: _pinned, ...fresh } = post
-  const filtered = matches ?? []
+  // Only profiles know of pins.
+  const { pinned: _pinned, ...fresh } = post
   showRules(queries, post)
   changePost(queries, post.id, (copy) => withFresh(copy, fresh))
   removeIfNarrowed(queries, post)
-  // Home shows these posts beside its own, so no page of home corrects them.
-  changeIn(queries, parentsKey, post.id, (copy) => ({ ...copy, filtered }))
+  removeIfHidden(queries, post, rankings)
   // Quotes of a hidden post stay, and say why it is hidden.
   if (!mayShow(post)) queries.setQueryData<Array<Post>>(parentsKey, (all) => all?.filter(({ id }) => id !== post.id))
-  const inHome = filtered.filter(({ filter }) => filter.context.includes("home"))
-  changeIn(queries, awayKey, post.id, (copy) => ({ ...copy, filtered: inHome }))
 }
 
 /** A change makes a list count as fresh and clears its error, although the list may still lack new posts. */

@@ -1,7 +1,7 @@
 /** Makes a part of a loaded timeline equal to the server's, as after a follow or a change of a list. */
 import type { InfiniteData, Query, QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
-import { changeIn, postsOf, wasDeleted } from "../api/Cache.ts"
+import { postsOf, wasDeleted } from "../api/Cache.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { Page } from "../api/Pages.ts"
 import { loadPage, ownAccountQuery, pageSizeOf, type TimelineName } from "../api/Queries.ts"
@@ -29,18 +29,6 @@ const withEntries = (timeline: Timeline, gone: ReadonlyArray<string>, added: Rea
   return { ...timeline, pages }
 }
 
-const matchesOf = (entry: Post): string => JSON.stringify((entry.reblog ?? entry).filtered ?? [])
-
-/** Copies which keyword filters match. They depend on the list, so `RefreshPosts.ts` cannot know them. */
-const showMatches = (queries: QueryClient, list: Query, page: ReadonlyArray<Post>): void => {
-  const loaded = entriesOf(queries, list)
-  for (const entry of page) {
-    if (!loaded.some((copy) => copy.id === entry.id && matchesOf(copy) !== matchesOf(entry))) continue
-    const { filtered, id } = entry.reblog ?? entry
-    changeIn(queries, list.queryKey, id, (copy) => ({ ...copy, filtered }))
-  }
-}
-
 /**
  * Reads the page below the post `above`, or the newest page. Posts above the timeline's first wait as usual. Returns
  * the ids of the entries that are now known to be right, or undefined if the response was incomplete.
@@ -58,7 +46,6 @@ export const refreshTimeline = async (
     if (above === undefined) addNewestPage(queries, name, page.items)
     return undefined
   }
-  showMatches(queries, list, page.items)
   const covered = known.filter(({ id }) =>
     (above === undefined || isNewer(above, id)) && !isNewer(page.next?.["max_id"] ?? "0", id)
   )

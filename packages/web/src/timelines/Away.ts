@@ -1,6 +1,7 @@
 /** Sums up what the reader missed during a break. It uses only the posts of the timeline. */
 import type { Account, Post } from "../api/Api.ts"
 import { home } from "../api/Queries.ts"
+import { covering, filterOf } from "../filters/Contexts.ts"
 import { isForHome } from "./Rows.ts"
 
 export interface Missed {
@@ -50,6 +51,6 @@ export const mostAnswered = (
   const posts = new Map(entries.map((entry) => entry.reblog ?? entry).map((post) => [post.id, post]))
   return [...posts.values()]
     .map((post) => ({ post, friends: friendsOf(post) }))
-    .filter(({ friends, post }) => friends + post.repliesCount > 0 && !post.filtered?.length)
+    .filter(({ friends, post }) => friends + post.repliesCount > 0 && filterOf(post, "home", covering) === undefined)
     .sort((a, b) => b.friends - a.friends || b.post.repliesCount - a.post.repliesCount)
 }

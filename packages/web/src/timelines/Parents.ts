@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { loadedPosts, wasDeleted } from "../api/Cache.ts"
 import { dataOf } from "../api/Pages.ts"
 import { home } from "../api/Queries.ts"
+import { filterOf } from "../filters/Contexts.ts"
 import { isForHome } from "./Rows.ts"
 
 export const parentsKey = ["posts", home, "parents"]
@@ -20,7 +21,7 @@ const parentsMax = 1_000
 const none: ReadonlyArray<Post> = []
 
 export const mayShow = (post: Post): boolean =>
-  isForHome(post) && !wasDeleted(post) && !post.filtered.some(({ filter }) => filter.filterAction === "hide")
+  isForHome(post) && !wasDeleted(post) && filterOf(post, "home", ["hide"]) === undefined
 
 export const readParents = async (api: Api, ids: ReadonlyArray<string>): Promise<ReadonlyArray<Post>> => {
   const batches = Map.groupBy(ids, (_, i) => Math.floor(i / idsMax)).values()

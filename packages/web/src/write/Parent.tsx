@@ -10,7 +10,7 @@ import { directionOf, directionOfHtml, withDirections } from "../posts/Direction
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
 
-/** What the reader would have to uncover in the post is only named here. */
+/** What the reader would have to uncover in the post is only named here. Any page may lie below, so any filter counts. */
 const Previews = (
   { post: { filtered, mediaAttachments, sensitive, spoilerText } }: { readonly post: Post }
 ): ReactNode => {

@@ -88,6 +88,7 @@ const directPosts = (deps: Needs, request: Request, me: Account, chosen: WithCha
     const page = yield* deps.reader.readPage({
       viewer: me,
       context: "offered",
+      filterContext: null,
       skeleton: (query) => deps.conversations.posts(me.id, { ...query, ...chosen })
     }, bounds)
     const bytes = yield* deps.reader.present(me, page.items)

@@ -88,3 +88,29 @@ export const isHidden = (
 ): boolean =>
   matcher !== undefined && viewer !== undefined && context !== null && matcher.hiding.has(context) &&
   matchesOf(matcher, viewer, item).some((match) => Filters.hides(match, context))
+
+/**
+ * Returns what the viewer's filters do to a hashtag or a link with these texts. Such an entity has no `filtered` by
+ * which a client could cover it, so a warning hides it too.
+ */
+export const actionOn = (
+  matcher: Filters.FilterMatcher | undefined,
+  context: Filters.FilterContext,
+  texts: ReadonlyArray<string>
+): "hide" | "blur" | undefined => {
+  if (matcher === undefined) return undefined
+  const matches = Filters.matchesOf(matcher, "", Filters.textOf(texts), Date.now())
+    .filter(({ filter }) => filter.contexts.includes(context))
+  return matches.length === 0 ? undefined : matches.every(({ filter }) => filter.action === "blur") ? "blur" : "hide"
+}
+
+/** The `filtered` of a `Status`. */
+export interface WithMatches {
+  readonly filtered?: ReadonlyArray<{
+    readonly filter: { readonly title: string; readonly filter_action: string; readonly context: ReadonlyArray<string> }
+  }>
+}
+
+/** The title of the filter that covers a post in a mail or a push message. Hidden posts have been left out before. */
+export const coveringFilter = ({ filtered }: WithMatches, context: Filters.FilterContext): string | undefined =>
+  filtered?.find(({ filter }) => filter.filter_action === "warn" && filter.context.includes(context))?.filter.title

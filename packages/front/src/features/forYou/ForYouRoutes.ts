@@ -177,7 +177,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: ForYouSchemas.ForYouControls
   }),
   documented(showLess(deps), {
-    summary: 'Hide a post from "For you", and see less of its author and its hashtags',
+    summary: 'Hide a post from "For you" and from trends, and see less of its author and its hashtags',
     input: decodePost,
     answer: ForYouSchemas.ForYouControls
   }),

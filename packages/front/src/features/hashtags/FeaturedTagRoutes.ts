@@ -15,7 +15,17 @@ import { documented, optional, personal, type Request, type Route, route } from 
 import { profileUrl } from "../accounts/AccountJson.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
-import { activeAccount, anyAccount, ownAccount, shownTagNames, tagList, tagNamed } from "../RouteSteps.ts"
+import { actionOn } from "../filters/PostFilters.ts"
+import {
+  activeAccount,
+  anyAccount,
+  filtersOf,
+  ownAccount,
+  shownTagNames,
+  tagList,
+  tagNamed,
+  viewerOf
+} from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import { spelledTagList } from "../search/SearchTags.ts"
 import * as HashtagSchemas from "./HashtagSchemas.ts"
@@ -56,7 +66,10 @@ const ofAccount = (deps: Needs) =>
     Effect.gen(function*() {
       const owner = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
       const tags = owner.disabledAt === null ? yield* FeaturedProfiles.tagsOf(deps, owner.id) : []
-      return Answer.json(yield* entities(deps, owner.username, tags))
+      const viewer = viewerOf(request)
+      const filters = viewer?.id === owner.id ? undefined : yield* filtersOf(deps, viewer)
+      const shown = tags.filter(({ tag }) => actionOn(filters, "account", [`#${tag}`]) !== "hide")
+      return Answer.json(yield* entities(deps, owner.username, shown))
     }))
 
 const feature = (deps: Needs, me: Account, tag: string) =>

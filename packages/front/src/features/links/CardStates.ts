@@ -54,7 +54,10 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
       return (yield* Rules.peopleFor(needs, viewer, [person.row], Rules.isListed)).length > 0 ? person : undefined
     })
 
-    /** Its text passes the viewer's filters too. The page is chosen by now, so one that hides takes only the card away. */
+    /**
+     * The card's text passes the viewer's filters too. The page is chosen by now, and its context unknown. So only the
+     * card goes, if it is hidden in every context. Otherwise `filtered` lets the client decide.
+     */
     const withOwnCard = Effect.fnUntraced(
       function*(viewer: Account | undefined, item: Hydrated, author: AccountRow, linked?: Hydrated) {
         const addresses = linked === undefined ? settings : GroupMedia.addressesFor(settings, viewer, linked)
@@ -70,7 +73,7 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
         ])
         if (matches.length === 0) return { fills }
         const filtered = FilterJson.results(item.rendered.id, Filters.toReport(matches))
-        return matches.some(({ filter }) => filter.action === "hide") ? { filtered } : { fills, filtered }
+        return Filters.hideEverywhere(matches) ? { filtered } : { fills, filtered }
       }
     )
 

@@ -14,16 +14,17 @@ import * as Input from "../../http/input/Input.ts"
 import * as JsonText from "../../http/json/JsonText.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, extra, open, optional, type Route, route } from "../../http/Route.ts"
+import { documented, extra, optional, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import { isPromoted } from "../../read/Rules.ts"
+import { actionOn } from "../filters/PostFilters.ts"
 import { historyOf } from "../hashtags/TagJson.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
-import { addressOf, found, viewerOf } from "../RouteSteps.ts"
+import { addressOf, filtersOf, found, viewerOf } from "../RouteSteps.ts"
 import { reviewRoutes } from "../trends/TrendReviewRoutes.ts"
 import * as LinkSchemas from "./LinkSchemas.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "reader" | "remotePosts" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly linkTrends: LinkTrendStore["Service"]
   readonly reviews: TrendReviewStore["Service"]
   /** Cached for a moment. */
@@ -55,11 +56,26 @@ const entitiesOf = Effect.fnUntraced(function*(deps: Needs, links: ReadonlyArray
 })
 
 const trending = (deps: Needs) =>
-  route("GET", "/api/v1/trends/links", open, (request) =>
+  route("GET", "/api/v1/trends/links", optional(), (request) =>
     Effect.gen(function*() {
       const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
-      const page = yield* entitiesOf(deps, (yield* deps.trendingLinks).slice(offset, offset + limit))
-      const answer = EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(page.map(({ entity }) => entity)))
+      const [links, filters] = [yield* deps.trendingLinks, yield* filtersOf(deps, viewerOf(request))]
+      const pageOf = <A>(all: ReadonlyArray<A>): ReadonlyArray<A> => all.slice(offset, offset + limit)
+      // Filters need the cards, and must not leave a page short.
+      const cards = (yield* entitiesOf(deps, filters === undefined ? pageOf(links) : links)).flatMap(({ entity }) => {
+        const { author_name, description, image_description, provider_name, title, url } = entity
+        const action = actionOn(filters, "public", [
+          title,
+          description,
+          provider_name,
+          author_name,
+          image_description,
+          url
+        ])
+        return action === "hide" ? [] : [action === "blur" ? { ...entity, image: null } : entity]
+      })
+      const page = filters === undefined ? cards : pageOf(cards)
+      const answer = EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(page))
       return Answer.partial(answer, yield* deps.remotePosts.discovery.areTrendsPartial)
     }))
 

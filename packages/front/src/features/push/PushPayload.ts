@@ -1,6 +1,7 @@
 /** The content of a push message: Mastodon's fields, two for the web app, and the link of an app's message. */
 import type { NotificationKind } from "@rookery/domain/notifications/Notification"
 import { wordsIn } from "@rookery/domain/words/Words"
+import { coveringFilter, type WithMatches } from "../filters/PostFilters.ts"
 import * as Headline from "../notifications/Headline.ts"
 import * as PlainText from "../posts/PlainText.ts"
 
@@ -8,14 +9,13 @@ interface Person extends PlainText.Person {
   readonly avatar_static: string
 }
 
-interface Status {
+interface Status extends WithMatches {
   readonly id: string
   readonly account: Person
   readonly content: string
   readonly spoiler_text: string
   readonly in_reply_to_account_id: string | null
   readonly visibility: string
-  readonly filtered?: ReadonlyArray<{ readonly filter: { readonly title: string; readonly filter_action: string } }>
 }
 
 /** The parts of the `Notification` entity that a message is made of. */
@@ -43,8 +43,7 @@ const bodyOf = ({ account, app_message: message, report, status, type }: Shown):
   if (type === "moderation_warning" || type === "scheduled_status.failure") return ""
   if (report !== undefined) return report.target_account === null ? "" : `@${report.target_account.acct}`
   if (status === null) return `@${account.acct}`
-  const warning = status.filtered?.find(({ filter }) => filter.filter_action === "warn")
-  return warning?.filter.title ?? (status.spoiler_text || PlainText.ofHtml(status.content))
+  return coveringFilter(status, "notifications") ?? (status.spoiler_text || PlainText.ofHtml(status.content))
 }
 
 export const payloadOf = (shown: Shown, { accountId, language, token }: Addressee): string => {

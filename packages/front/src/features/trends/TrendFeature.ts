@@ -1,4 +1,5 @@
 /** Trending hashtags and posts. */
+import { ForYouStore } from "@rookery/store/forYou/ForYouStore"
 import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import { TrendReviewStore } from "@rookery/store/trends/TrendReviewStore"
 import { Effect } from "effect"
@@ -10,8 +11,13 @@ import * as TrendRoutes from "./TrendRoutes.ts"
 
 export const make = (
   deps: Deps & SearchFeature.Shared
-): Effect.Effect<Feature, never, FeaturedTagStore | TrendReviewStore> =>
+): Effect.Effect<Feature, never, FeaturedTagStore | ForYouStore | TrendReviewStore> =>
   Effect.gen(function*() {
-    const needs = { ...deps, featuredTags: yield* FeaturedTagStore, reviews: yield* TrendReviewStore }
+    const needs = {
+      ...deps,
+      featuredTags: yield* FeaturedTagStore,
+      forYou: yield* ForYouStore,
+      reviews: yield* TrendReviewStore
+    }
     return { routes: [...TrendRoutes.routes(needs), ...TrendReviewRoutes.routes(needs)] }
   })

@@ -1,4 +1,5 @@
 /** Trending hashtags and posts. */
+import type { ForYouStore } from "@rookery/store/forYou/ForYouStore"
 import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -7,14 +8,17 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, extra, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import { actionOn } from "../filters/PostFilters.ts"
 import { isPromoted } from "../hashtags/ByTag.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
-import { tagList, viewerOf } from "../RouteSteps.ts"
+import { filtersOf, tagList, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 
 interface Needs extends Pick<Deps, "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly featuredTags: FeaturedTagStore["Service"]
+  readonly forYou: ForYouStore["Service"]
   readonly searchAndTrends: SearchAndTrends
 }
 
@@ -28,7 +32,9 @@ const marked = <A extends Answer.Answer>({ remotePosts }: Needs, answer: A) =>
 const tags = (deps: Needs, path: string) => route("GET", path, optional(), (request) =>
   Effect.gen(function*() {
     const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
-    const names = (yield* deps.searchAndTrends.trendingTags).slice(offset, offset + limit)
+    const filters = yield* filtersOf(deps, viewerOf(request))
+    const names = (yield* deps.searchAndTrends.trendingTags)
+      .filter((name) => actionOn(filters, "public", [`#${name}`]) !== "hide").slice(offset, offset + limit)
     const answer = Answer.json(yield* tagList(deps, names, viewerOf(request)))
     return yield* marked(deps, EdgeCaching.cacheable(request, deps.settings.limits, answer))
   }))
@@ -38,7 +44,12 @@ const pageOf = <E>(deps: Needs, request: Request, ids: Effect.Effect<ReadonlyArr
   Effect.gen(function*() {
     const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 20, 40)
     const viewer = viewerOf(request)
-    const shown = yield* deps.reader.visible(viewer, yield* ids, "offered")
+    const all = yield* ids
+    const dismissed = viewer === undefined || all.length === 0 ? [] : yield* WithoutDatabase.orElse(
+      Effect.map(deps.forYou.choices(viewer.id), ({ showLess }) => showLess.map(({ postId }) => postId)),
+      []
+    )
+    const shown = yield* deps.reader.visible(viewer, all.filter((id) => !dismissed.includes(id)), "offered")
     // Posts may have been edited or narrowed, and authors sanctioned, after the trends were computed.
     const page = shown.filter(isPromoted).filter(({ author: { row }, rendered: { post } }) =>
       !post.sensitive && post.spoiler === "" && row.sensitized !== true

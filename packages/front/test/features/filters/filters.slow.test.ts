@@ -359,4 +359,25 @@ describe("filters", () => {
         }), { auditsCaches: true }),
     120_000
   )
+
+  it.live("hide no message of a chat, and a featured hashtag only where they say", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [ann, bob] = yield* Effect.forEach(["ann", "bob"], (name) => client.signUp(name))
+        const [me, other] = [as(client, ann), as(client, bob)]
+        yield* me.post(`/api/v1/accounts/${bob.id}/follow`)
+        yield* other.post("/api/v1/featured_tags", { name: "tea" })
+        const { id } = yield* client.post(bob, "@ann tea?", { visibility: "direct" })
+        yield* eventually(me.get("/api/v1/timelines/direct"), (list) => list.length === 1)
+        const featured = `/api/v1/accounts/${bob.id}/featured_tags`
+        yield* filter(me, "tea", { context: ["public"] })
+        for (const path of ["v1/timelines/direct", `x/conversations/statuses?account_ids[]=${bob.id}`]) {
+          assert.deepStrictEqual(ids(yield* me.get(`/api/${path}`)), [id])
+        }
+        assert.lengthOf(yield* me.get(featured), 1)
+        for (const one of [me, other]) yield* filter(one, "tea", { context: ["account"] })
+        assert.lengthOf(yield* me.get(featured), 0)
+        assert.lengthOf(yield* other.get(featured), 1)
+      })
+    ))
 })

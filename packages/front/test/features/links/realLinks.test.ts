@@ -145,12 +145,17 @@ it.live("leads where the person linked, tries later links, and applies the reade
       yield* withCard(later, "A clip")
       yield* drain(sql, "link_jobs")
 
-      const filter = (title: string, filter_action: string, keyword: string) =>
+      const filter = (title: string, filter_action: string, keyword: string, context = ["public"]) =>
         client.ok("POST", "/api/v2/filters", {
           token: cat.token,
-          json: { title, filter_action, context: ["public"], keywords_attributes: [{ keyword }] }
+          json: { title, filter_action, context, keywords_attributes: [{ keyword }] }
         })
+      const trendsOfCat = client.ok("GET", "/api/v1/trends/links", { token: cat.token })
+      const elsewhere = yield* filter("Elsewhere", "hide", "herons", ["home"])
+      assert.lengthOf(yield* trendsOfCat, 1)
+      yield* client.ok("DELETE", `/api/v2/filters/${elsewhere.id}`, { token: cat.token })
       yield* filter("Birds", "hide", "herons")
+      assert.lengthOf(yield* trendsOfCat, 0)
       yield* filter("Clips", "warn", "clip")
       const own = yield* client.post(bob, (yield* client.post(ann, "my best clip")).url)
       const titlesOf = ({ filtered }) => filtered.map(({ filter }) => filter.title)
@@ -161,4 +166,8 @@ it.live("leads where the person linked, tries later links, and applies the reade
       ])
       assert.lengthOf(shown, 3)
       assert.deepStrictEqual(titlesOf(yield* read(client, short, cat)), ["Birds"])
+      yield* filter("Best", "hide", "best", ["notifications"])
+      assert.isNotNull((yield* read(client, own, cat)).card)
+      yield* filter("Best", "hide", "best", ["home", "public", "thread", "account"])
+      assert.isNull((yield* read(client, own, cat)).card)
     }), options))

@@ -31,7 +31,10 @@ it("a message has plain text, keeps warnings, and fits into 4 kB", () => {
     title: "bob mentioned you",
     body: "Film"
   })
-  const filtered = [{ filter: { title: "Politics", filter_action: "warn" } }]
+  const filtered = [
+    { filter: { title: "Only in Home", filter_action: "warn", context: ["home"] } },
+    { filter: { title: "Politics", filter_action: "warn", context: ["notifications"] } }
+  ]
   assert.include(JSON.parse(mention("", { content, spoiler_text: "Vote", filtered })), { body: "Politics" })
   for (const text of ["👨‍👩‍👧‍👦", "\u20dd", "語", '"', "\u0001a"].map((character) => character.repeat(5_000))) {
     assert.isBelow(Buffer.byteLength(mention(text, { content: text })), 2_500)

@@ -12,6 +12,37 @@ const like = (client: Client, by: Someone, id: string) =>
   client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token: by.token })
 
 describe("trends", () => {
+  it.live("leave out the hashtags that the viewer has filtered there, and the posts that they have dismissed", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const people = yield* Effect.forEach(["ann", "bob", "eve"], (name) => client.signUp(name))
+        const [{ token }, bob, eve] = people
+        const posts = ids(yield* Effect.forEach([bob, eve], (author) => client.post(author, "#Wave #calm")))
+        for (const post of posts) yield* Effect.forEach(people, (one) => like(client, one, post))
+        yield* computeTrends
+        const tags = (query = "") =>
+          Effect.map(client.ok("GET", `/api/v1/trends/tags${query}`, { token }), (all) => ids(all).toSorted())
+        for (const [filter_action, context, keyword, shown] of [
+          ["hide", "public", "#wave", ["calm"]],
+          ["warn", "public", "CALM", ["wave"]],
+          ["hide", "home", "wave", ["calm", "wave"]],
+          ["blur", "public", "wave", ["calm", "wave"]]
+        ]) {
+          const json = { title: "x", filter_action, context: [context], keywords_attributes: [{ keyword }] }
+          const { id } = yield* client.ok("POST", "/api/v2/filters", { token, json })
+          assert.deepStrictEqual(yield* tags(), shown)
+          assert.lengthOf(yield* tags("?limit=1"), 1)
+          yield* client.ok("DELETE", `/api/v2/filters/${id}`, { token })
+        }
+        const trending = (token: string) => Effect.map(client.ok("GET", "/api/v1/trends/statuses", { token }), ids)
+        const dismissal = { token, json: { status_id: posts[0] } }
+        yield* client.ok("POST", "/api/x/timelines/for-you/show_less", dismissal)
+        assert.deepStrictEqual(yield* trending(token), [posts[1]])
+        assert.sameMembers(yield* trending(eve.token), posts)
+        yield* client.ok("DELETE", "/api/x/timelines/for-you/show_less", dismissal)
+        assert.sameMembers(yield* trending(token), posts)
+      }), { limits }))
+
   it.live("of a community contain posts of its people only, without those who hide their follows", () =>
     withFront((client) =>
       Effect.gen(function*() {

@@ -1,6 +1,7 @@
 /** A group's important posts: in full until the member acknowledges them, and then in a folded list. */
 import { lazy, type ReactNode, Suspense, useRef } from "react"
 import type { Post } from "../../api/Api.ts"
+import { useFilter } from "../../filters/Contexts.ts"
 import { Icon } from "../../parts/Icon.tsx"
 import { Guard } from "../../parts/Late.tsx"
 import { pathOfPost } from "../../posts/Addresses.ts"
@@ -24,7 +25,7 @@ const excerptMax = 120
 /** What a filter or a content warning covers stays covered. */
 const Line = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const text = post.filtered?.[0]?.filter.title ??
+  const text = useFilter(post) ??
     (post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words))
   return <a href={pathOfPost(post)} dir={directionOf(text)}>{text}</a>
 }

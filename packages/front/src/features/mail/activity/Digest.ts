@@ -8,6 +8,7 @@ import type { NotificationStore } from "@rookery/store/notifications/Notificatio
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
+import { coveringFilter } from "../../filters/PostFilters.ts"
 import * as Notifications from "../../notifications/Notifications.ts"
 import * as HomeTimeline from "../../timelines/HomeTimeline.ts"
 import * as Entries from "./Entries.ts"
@@ -29,7 +30,7 @@ const scoreOf = (post: Entries.Status): number => post.favourites_count + 2 * (p
 /** A reply makes little sense alone, and messages have a choice of their own. */
 const best = (to: Recipient, timeline: ReadonlyArray<Entries.Status>): ReadonlyArray<Entries.Status> => {
   const posts = new Map(
-    timeline.filter((entry) => Entries.coveringFilter(entry, "home") === undefined)
+    timeline.filter((entry) => coveringFilter(entry, "home") === undefined)
       .map((entry) => entry.reblog ?? entry).map((post) => [post.id, post])
   )
   const ranked = [...posts.values()]

@@ -7,11 +7,12 @@ import { Effect } from "effect"
 import type { Hydration } from "../../../read/Hydration.ts"
 import * as JsonBytes from "../../../read/json/JsonBytes.ts"
 import { type FrontSettings, optionsOf } from "../../../Settings.ts"
+import { coveringFilter, type WithMatches } from "../../filters/PostFilters.ts"
 import * as PlainText from "../../posts/PlainText.ts"
 import * as PostLines from "./PostLines.ts"
 
 /** Parts of the `Status` entity. */
-export interface Status {
+export interface Status extends WithMatches {
   readonly id: string
   readonly created_at: string
   readonly account: PlainText.Person & { readonly id: string }
@@ -30,9 +31,6 @@ export interface Status {
   readonly favourites_count: number
   readonly reblogs_count: number
   readonly replies_count: number
-  readonly filtered?: ReadonlyArray<{
-    readonly filter: { readonly title: string; readonly filter_action: string; readonly context: ReadonlyArray<string> }
-  }>
 }
 
 export interface Entry {
@@ -70,10 +68,6 @@ export const about = (person: PlainText.Person, title: Entry["title"], link: str
   notes: [],
   link
 })
-
-/** The title of the member's filter that covers the post. Filters that hide posts have been applied before. */
-export const coveringFilter = ({ filtered }: Status, context: FilterContext): string | undefined =>
-  filtered?.find(({ filter }) => filter.filter_action === "warn" && filter.context.includes(context))?.filter.title
 
 /** Returns the names of the posts' groups, by their ids. A `Status` has only the username. */
 export const groupNamesOf = (
