@@ -16,7 +16,7 @@ import { growth, growthEight, growthLarge, growthTwo, growthWarm } from "./Growt
 import { clients, loneWrites, million, web } from "./OneProcess.ts"
 import { peak, peakClients } from "./Peak.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
-import { splitLoad, splitPause } from "./Split.ts"
+import { splitLoad, splitPause, splitSweep } from "./Split.ts"
 import { stars } from "./Stars.ts"
 import { surge } from "./Surge.ts"
 
@@ -214,6 +214,7 @@ export const runs = {
   growth,
   growthLarge,
   splitPause,
+  splitSweep,
   splitLoad,
   cells,
   gossip,

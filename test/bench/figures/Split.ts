@@ -2,36 +2,52 @@
 import type { SplitData } from "../split/Split.ts"
 import { type Figure, type Run, type Unit, unit } from "./Run.ts"
 
-type Pause = NonNullable<SplitData["pause"]>
+type Sweep = NonNullable<SplitData["sweep"]>
 
 const section = "A split"
-
-const ofPause = (what: string, as: Unit, of: (pause: Pause) => number): Figure<SplitData> => ({
-  what,
-  unit: as,
-  of: ({ pause }) => of(pause!)
-})
-
-const ofHalves = (what: string, as: Unit, of: (half: Pause["halves"][number], pause: Pause) => number) =>
-  ofPause(what, as, (pause) => Math.max(...pause.halves.map((half) => of(half, pause))))
 
 export const splitPause = {
   section,
   method: "A server with the data of [a million people](#a-million-people) is split onto a standby, while 16 members " +
-    "post once a second. Both halves run on the same machine. For figures of a half, the higher one counts.",
+    "post once a second. Both halves run on the same machine.",
   command: "split --parts pause",
   trial: "split --parts pause --people 3000",
-  seconds: 3_600,
+  seconds: 300,
   loadingSeconds: 600,
   keptIn: "split",
   figures: {
-    pause: ofPause("longest time in which a member could not post", unit("s"), ({ pauseSeconds }) => pauseSeconds),
-    lost: ofPause("acknowledged posts that were lost", unit(), ({ lost }) => lost),
-    sweep: ofPause("time until both sweeps have ended", unit("minutes"), ({ sweepSeconds }) => sweepSeconds / 60),
-    wal: ofHalves("WAL of a half during its sweep", unit("GB"), ({ sweepWalBytes }) => sweepWalBytes / 1e9),
-    whole: ofPause("size of the database before the split", unit("GB"), ({ wholeBytes }) => wholeBytes / 1e9),
-    half: ofHalves("size of a half after its sweep", unit("GB"), ({ bytes }) => bytes / 1e9),
-    compact: ofHalves("the same after `VACUUM FULL`", unit("GB"), ({ compactBytes }) => compactBytes / 1e9)
+    pause: {
+      what: "longest time in which a member could not post",
+      unit: unit("s"),
+      of: ({ pause }) => pause!.pauseSeconds
+    },
+    lost: { what: "acknowledged posts that were lost", unit: unit(), of: ({ pause }) => pause!.lost }
+  }
+} satisfies Run<SplitData>
+
+const ofHalf = (what: string, as: Unit, of: (half: Sweep["halves"][number]) => number): Figure<SplitData> => ({
+  what,
+  unit: as,
+  of: ({ sweep }) => Math.max(...sweep!.halves.map(of))
+})
+
+export const splitSweep = {
+  section,
+  method:
+    "The sweep and the sizes are measured with 100,000 people. Each figure is that of the half where it is higher.",
+  command: "split --parts sweep",
+  trial: "split --parts sweep --people 3000",
+  seconds: 900,
+  figures: {
+    sweep: { what: "duration of the sweep", unit: unit("minutes"), of: ({ sweep }) => sweep!.sweepSeconds / 60 },
+    wal: ofHalf("WAL of a half during its sweep", unit("MB"), ({ sweepWalBytes }) => sweepWalBytes / 1e6),
+    whole: {
+      what: "size of the database before the split",
+      unit: unit("MB"),
+      of: ({ sweep }) => sweep!.wholeBytes / 1e6
+    },
+    half: ofHalf("size of a half after its sweep", unit("MB"), ({ bytes }) => bytes / 1e6),
+    compact: ofHalf("the same after `VACUUM FULL`", unit("MB"), ({ compactBytes }) => compactBytes / 1e6)
   }
 } satisfies Run<SplitData>
 

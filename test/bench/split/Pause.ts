@@ -15,6 +15,13 @@ import * as Data from "../million/Data.ts"
 import { dataSets } from "../million/DataSets.ts"
 import * as Operator from "./Operator.ts"
 
+export interface Plan {
+  readonly people: number
+  readonly seed: number
+  /** The folder that keeps the loaded database. */
+  readonly keep: string | undefined
+}
+
 /** The account machines that a new server reserves. */
 const set = { ...dataSets["young"]!, machines: Arrays.range(16, 79) }
 
@@ -65,7 +72,8 @@ const compact = Effect.fnUntraced(function*(half: RunningCell) {
 const longestGap = (times: ReadonlyArray<number>): number =>
   Math.max(...times.slice(1).map((time, i) => time - times[i]!))
 
-export const measure = Effect.fnUntraced(function*(people: number, seed: number, keep: string | undefined) {
+/** Returns when the split has ended and both halves run. The members go on posting until `finish`. */
+const splitUnderWrites = Effect.fnUntraced(function*({ keep, people, seed }: Plan) {
   const data = yield* Data.prepare({
     set,
     months: 0,
@@ -104,30 +112,43 @@ export const measure = Effect.fnUntraced(function*(people: number, seed: number,
 
   yield* say("splitting")
   const halves = yield* Operator.split(whole, env, standby.url)
+  const finish = Effect.gen(function*() {
+    yield* Fiber.interrupt(writing)
+    yield* untilAllWrite
+    const acknowledged = writers.flatMap(({ person, posts }) => posts.map(({ id }) => ({ person, id })))
+    const [, lost] = yield* Effect.partition(
+      acknowledged,
+      ({ id, person }) => Visits.request(whole.port, person, `statuses/${id}`),
+      { concurrency: 8 }
+    )
+    return {
+      people,
+      pauseSeconds: Math.max(...writers.map(({ posts }) => longestGap(posts.map(({ at }) => at)))) / 1_000,
+      acknowledged: acknowledged.length,
+      lost: lost.length
+    }
+  })
+  return { finish, halves, wholeBytes: before.bytes, wholeTables }
+})
+
+/** Does not wait for the sweeps, which take hours with a million people. */
+export const measurePause = (plan: Plan) =>
+  Effect.scoped(Effect.flatMap(splitUnderWrites(plan), ({ finish }) => finish))
+
+export const measureSweep = Effect.fnUntraced(function*(plan: Plan) {
+  const { finish, halves, ...whole } = yield* splitUnderWrites(plan)
   const atStart = yield* Effect.forEach(halves, figuresOf)
   yield* say("waiting for the sweeps")
   const [sweep] = yield* Effect.timed(Operator.awaitSweeps(halves))
-  yield* Fiber.interrupt(writing)
-  yield* untilAllWrite
+  const writes = yield* finish
   const after = yield* Effect.forEach(halves, figuresOf)
   const tables = yield* Effect.forEach(halves, tablesOf)
-
-  const acknowledged = writers.flatMap(({ person, posts }) => posts.map(({ id }) => ({ person, id })))
-  const [, lost] = yield* Effect.partition(
-    acknowledged,
-    ({ id, person }) => Visits.request(whole.port, person, `statuses/${id}`),
-    { concurrency: 8 }
-  )
   yield* say("compacting the halves")
   const compacted = yield* Effect.forEach(halves, compact, { concurrency: 2 })
   return {
-    people,
-    pauseSeconds: Math.max(...writers.map(({ posts }) => longestGap(posts.map(({ at }) => at)))) / 1_000,
-    acknowledged: acknowledged.length,
-    lost: lost.length,
+    ...writes,
+    ...whole,
     sweepSeconds: Duration.toSeconds(sweep),
-    wholeBytes: before.bytes,
-    wholeTables,
     halves: after.map(({ accounts, bytes, wal }, i) => ({
       accounts,
       bytes,

@@ -13,18 +13,21 @@ const sizeShareMax = 0.7
 const warm = { people: 400, visitsPerSecond: 9 }
 
 export interface SplitData {
-  readonly pause: Effect.Success<ReturnType<typeof Pause.measure>> | undefined
+  readonly pause: Effect.Success<ReturnType<typeof Pause.measurePause>> | undefined
+  readonly sweep: Effect.Success<ReturnType<typeof Pause.measureSweep>> | undefined
   readonly load: Effect.Success<ReturnType<typeof HalfLoad.measure>> | undefined
 }
 
 const shownTables = 8
 
-const pauseTables = (run: NonNullable<SplitData["pause"]>): ReadonlyArray<Table> => [{
-  title: `A split of ${run.people} people`,
-  columns: ["seconds without writes", "acknowledged posts", "lost", "seconds of the sweeps", "MB before"],
-  rows: [[run.pauseSeconds, run.acknowledged, run.lost, run.sweepSeconds, run.wholeBytes / 1e6]]
-}, {
-  title: "The halves after their sweeps",
+const pauseTable = (runs: ReadonlyArray<NonNullable<SplitData["pause"]>>): Table => ({
+  title: "Members who post during the split",
+  columns: ["people", "seconds without writes", "acknowledged posts", "lost"],
+  rows: runs.map((run) => [run.people, run.pauseSeconds, run.acknowledged, run.lost])
+})
+
+const sweepTables = (run: NonNullable<SplitData["sweep"]>): ReadonlyArray<Table> => [{
+  title: `The halves after their sweeps, which took ${Math.round(run.sweepSeconds)} s`,
   columns: ["accounts", "MB", "relative to the whole", "the same after VACUUM FULL", "MB of WAL in the sweep"],
   rows: run.halves.map((
     half
@@ -54,21 +57,33 @@ const loadTable = ({ halves, whole }: NonNullable<SplitData["load"]>): Table => 
 
 const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const { more, scale, seconds, seed } = options
-  const parts = partsOf(options, ["pause", "load"])
-  const people = Math.round(scale * whole(options, "people", 1_000_000))
-  const pause = parts.includes("pause") ? yield* Pause.measure(people, seed, more.get("keep")) : undefined
+  const parts = partsOf(options, ["pause", "sweep", "load"])
+  const planOf = (people: number, keep?: string): Pause.Plan => ({
+    people: Math.round(scale * whole(options, "people", people)),
+    seed,
+    keep
+  })
+  const pause = parts.includes("pause") ? yield* Pause.measurePause(planOf(1_000_000, more.get("keep"))) : undefined
+  const sweep = parts.includes("sweep") ? yield* Pause.measureSweep(planOf(100_000)) : undefined
   const load = parts.includes("load") ? yield* HalfLoad.measure({ ...warm, seconds, seed }) : undefined
+  const splits = [pause, sweep].filter((one) => one !== undefined)
   return {
-    tables: [...pause === undefined ? [] : pauseTables(pause), ...load === undefined ? [] : [loadTable(load)]],
-    charts: [],
-    goals: pause === undefined ? [] : [
-      atMost("seconds in which a member cannot post", pause.pauseSeconds, pauseSecondsMax),
-      { what: "acknowledged posts that are lost", goal: "0", measured: `${pause.lost}`, isMet: pause.lost === 0 },
-      ...pause.halves.map(({ bytes }) =>
-        atMost("size of a half, relative to the whole", bytes / pause.wholeBytes, sizeShareMax)
-      )
+    tables: [
+      ...splits.length === 0 ? [] : [pauseTable(splits)],
+      ...sweep === undefined ? [] : sweepTables(sweep),
+      ...load === undefined ? [] : [loadTable(load)]
     ],
-    data: { pause, load } satisfies SplitData
+    charts: [],
+    goals: [
+      ...splits.flatMap(({ lost, pauseSeconds }) => [
+        atMost("seconds in which a member cannot post", pauseSeconds, pauseSecondsMax),
+        { what: "acknowledged posts that are lost", goal: "0", measured: `${lost}`, isMet: lost === 0 }
+      ]),
+      ...sweep?.halves.map(({ bytes }) =>
+        atMost("size of a half, relative to the whole", bytes / sweep.wholeBytes, sizeShareMax)
+      ) ?? []
+    ],
+    data: { pause, sweep, load } satisfies SplitData
   }
 })
 
@@ -76,9 +91,9 @@ export const split: Bench = {
   name: "split",
   about: "the pause and the sweep of `rookery datacenters split`, and the size and load of each half",
   options: {
-    parts: "parts to run, separated by commas: pause, load (all)",
-    people: "people of the part pause (1,000,000 × scale)",
-    keep: "folder that keeps the loaded database for later runs"
+    parts: "parts to run, separated by commas: pause, sweep, load (all)",
+    people: "people of the parts pause (1,000,000 × scale) and sweep (100,000 × scale)",
+    keep: "folder that keeps the loaded database of the part pause for later runs"
   },
   run
 }
