@@ -22,7 +22,7 @@ const notCalled: Readonly<Record<string, string>> = {
     `/.well-known/* /nodeinfo/* /health /ready /privacy-policy* /terms-of-service* x x/status
     x/doctor x/openapi.json v1/instance/* v1/custom_emojis v1/admin/canonical_email_blocks* v1/admin/email_domain_blocks*
     v1/admin/ip_blocks* x/admin/apps* x/admin/checklist x/admin/clock/* x/admin/cluster x/admin/documents/* x/admin/emoji*
-    x/admin/keywords* x/admin/logo x/admin/mail* x/admin/preview x/admin/rules* x/admin/settings x/admin/sso x/admin/storage
+    x/admin/keywords* x/admin/logo x/admin/mail* x/admin/preview x/admin/rules* x/admin/settings x/admin/sso* x/admin/storage
     x/admin/webhooks* x/admin/sign_up_hold`,
   "it returns up to 10,000 accounts": "x/admin/accounts/selection",
   "it only queues the deletion of single accounts": "x/admin/batches/:id/delete",

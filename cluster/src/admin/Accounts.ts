@@ -9,10 +9,12 @@ import * as Secrets from "@rookery/front/features/auth/Secrets"
 import * as PasswordRules from "@rookery/front/features/logIn/passwords/PasswordRules"
 import * as Passwords from "@rookery/front/features/logIn/passwords/Passwords"
 import * as ResetLink from "@rookery/front/features/logIn/passwords/ResetLink"
+import * as Requirement from "@rookery/front/features/logIn/sso/Requirement"
 import type { FrontSettings } from "@rookery/front/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore, type Rename } from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import * as Copy from "@rookery/store/backup/Copy"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { opensAlone } from "@rookery/store/logIn/LogInStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
@@ -139,6 +141,14 @@ const ownAccount = Effect.fnUntraced(function*(username: string) {
   return account
 })
 
+/** What the account's password is good for. */
+export const passwordUse = Effect.fnUntraced(function*(account: AccountId) {
+  return yield* Requirement.storedUseOf({ oauth: yield* OAuthStore, settings: { isCopy: yield* Copy.isCopy } }, account)
+})
+
+/** Ends the requirement of single sign-on. Returns false if there was none. */
+export const allowPasswords = (reason: string) => OAuthStore.use((oauth) => oauth.allowPasswords({ by: null, reason }))
+
 /** Returns a link with which the person can choose a new password. It works once. */
 export const resetLink = Effect.fnUntraced(
   function*(username: string, settings: Pick<FrontSettings, "publicUrl" | "secretPrefix">) {
@@ -146,6 +156,12 @@ export const resetLink = Effect.fnUntraced(
     const oauth = yield* OAuthStore
     if (account.disabledAt !== null && !(yield* oauth.isLockedOut(account.id))) {
       return yield* new AdminError({ message: `${username} is suspended` })
+    }
+    if ((yield* passwordUse(account.id)) === "nothing") {
+      return yield* new AdminError({
+        message: `${username} must log in through single sign-on, which is required. To let them link another ` +
+          'identity, add --password. To end the requirement, run "rookery accounts allow-passwords"'
+      })
     }
     return yield* ResetLink.make(oauth, settings, account.id)
   }

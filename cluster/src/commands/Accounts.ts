@@ -21,6 +21,15 @@ export const reason = Flag.String("reason").pipe(
 
 const newPassword = Flag.Redacted("password").pipe(Flag.withDescription("8 to 128 characters"))
 
+const warnOfSignOn = Effect.fnUntraced(function*({ id }: AccountRow) {
+  const use = yield* Accounts.passwordUse(id)
+  if (use === "everything") return
+  const effect = use === "linking" ? "only leads to linking the account" : "does not log in"
+  yield* Console.error(
+    `warning: single sign-on is required, so the password ${effect}; "rookery accounts allow-passwords" ends that`
+  )
+})
+
 const create = Command.make("create", {
   name,
   email: Flag.String("email").pipe(Flag.withDescription("address of the person; can be used to log in")),
@@ -34,6 +43,7 @@ const create = Command.make("create", {
       Accounts.hasCommonPassword(person) ? Console.error(`warning: ${Accounts.easyToGuess}`) : Effect.void
     ),
     Effect.tap((account) => Console.log(`created ${account.username} (id ${account.id}), who can log in now`)),
+    Effect.tap(warnOfSignOn),
     AdminLayer.withIds
   )
 }).pipe(Command.withDescription("Create an account that can log in at once"))
@@ -106,6 +116,7 @@ const setPassword = Effect.fnUntraced(function*(name: string, password: string, 
       ? Console.log(`${what} no longer logs in without the password`)
       : Console.error(`warning: ${what} still logs in without the password`)
   }
+  yield* warnOfSignOn(account)
 })
 
 const endOtherWays = Flag.Boolean("end-other-ways").pipe(
@@ -145,6 +156,23 @@ const password = Command.make(
     "Print a link with which a person can choose a new password; or, with --password, set it and end all log-ins"
   )
 )
+
+const allowPasswords = Command.make(
+  "allow-passwords",
+  { reason },
+  (input) =>
+    Accounts.allowPasswords(input.reason).pipe(
+      Effect.tap((changed) =>
+        Console.log(
+          `${
+            changed ? "single sign-on is no longer required" : "single sign-on is not required"
+          }, so passwords work. ` +
+            'For an account without one, run "rookery accounts password NAME"'
+        )
+      ),
+      AdminLayer.withStores
+    )
+).pipe(Command.withDescription("Stop requiring single sign-on, so that people can log in with their passwords again"))
 
 const resetSecondFactors = Command.make(
   "reset-second-factors",
@@ -249,6 +277,7 @@ export const command = Command.make("accounts").pipe(
     rename,
     role,
     password,
+    allowPasswords,
     resetSecondFactors,
     token,
     list,

@@ -16,7 +16,9 @@ export const start = Effect.gen(function*() {
     pushService: yield* WebhookReceiver.start,
     provider: yield* startModel(models.keycloak, {
       zoe: { username: "zoe", email: "zoe@school.example" },
-      linked: { username: "linked", email: "linked@school.example" }
+      linked: { username: "linked", email: "linked@school.example" },
+      olga: { username: "olga" },
+      una: { username: "una" }
     })
   }
 })

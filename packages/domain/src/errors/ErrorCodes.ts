@@ -32,6 +32,8 @@ export const codes = [
   "role_required",
   "second_factor_required",
   "password_required",
+  "sso_required",
+  "link_required",
   "email_required",
   "step_expired",
   "last_owner",

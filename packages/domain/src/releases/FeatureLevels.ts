@@ -25,7 +25,9 @@ export const features = {
   /** 0.11 lets every token of an app write custom fields. */
   protectedFields: 8,
   /** Cells of 0.11 do not take part in the import and export of groups. */
-  importedGroups: 8
+  importedGroups: 8,
+  /** 0.11 takes passwords although single sign-on is required. */
+  requiredSignOn: 8
 } as const
 
 export type Feature = keyof typeof features

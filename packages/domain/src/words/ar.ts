@@ -236,6 +236,18 @@ export const ar: Texts = {
     expired: "انتهت صلاحية هذا الدخول أو بدأ في متصفح آخر. ابدأ من جديد."
   },
 
+  requiredSignOn: {
+    refused: "يشترط هذا الخادم الدخول الموحّد. ادخل عبر مزوّده.",
+    linkFirst: "يشترط هذا الخادم الدخول الموحّد. اربط حسابك أولًا، وسيُطلب منك ذلك عند دخولك التالي.",
+    notLinked: (provider) => `هل لديك حساب هنا لم يُربط بـ ${provider} بعد؟`,
+    onceMore: "ادخل كما اعتدت للمرة الأخيرة، ثم اربط حسابك.",
+    link: (provider) => `ربط ${provider}`,
+    linkMeaning: (provider, account) =>
+      `يشترط هذا الخادم الآن ${provider}. ادخل هناك لربطه بحسابك ${account}. بعد ذلك تدخل بهذه الطريقة فقط.`,
+    signUp: (provider) => `تحصل على حساب هنا بالدخول عبر ${provider}.`,
+    noNewPassword: (provider) => `إذا كان حسابك مربوطًا بـ ${provider} فادخل من هناك، إذ لن تصلك رسالة.`
+  },
+
   joining: {
     invited: "لقد تلقيت دعوة.",
     invitedBy: (name) => `تلقيت دعوة من ${isolated(name)}.`,

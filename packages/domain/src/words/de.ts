@@ -254,6 +254,20 @@ export const de: Texts = {
     expired: "Diese Anmeldung ist abgelaufen oder begann in einem anderen Browser. Fang noch einmal an."
   },
 
+  requiredSignOn: {
+    refused: "Dieser Server verlangt Single Sign-on. Melde dich über seinen Anbieter an.",
+    linkFirst:
+      "Dieser Server verlangt Single Sign-on. Verknüpfe zuerst dein Konto. Bei der nächsten Anmeldung wirst du dazu aufgefordert.",
+    notLinked: (provider) => `Du hast hier ein Konto, das noch nicht mit ${provider} verknüpft ist?`,
+    onceMore: "Melde dich ein letztes Mal wie bisher an. Danach verknüpfst du dein Konto.",
+    link: (provider) => `${provider} verknüpfen`,
+    linkMeaning: (provider, account) =>
+      `Dieser Server verlangt jetzt ${provider}. Melde dich dort an, um es mit deinem Konto ${account} zu verknüpfen. Danach meldest du dich nur noch so an.`,
+    signUp: (provider) => `Du bekommst hier ein Konto, indem du dich mit ${provider} anmeldest.`,
+    noNewPassword: (provider) =>
+      `Wenn dein Konto mit ${provider} verknüpft ist, melde dich dort an: Du bekommst keine E-Mail.`
+  },
+
   joining: {
     invited: "Du wurdest eingeladen.",
     invitedBy: (name) => `${name} hat dich eingeladen.`,

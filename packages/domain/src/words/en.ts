@@ -270,6 +270,20 @@ export const en = {
     expired: "This login has expired, or began in another browser. Start again."
   },
 
+  /** While single sign-on is required. */
+  requiredSignOn: {
+    refused: "This server requires single sign-on, so log in through its provider.",
+    linkFirst:
+      "This server requires single sign-on. First link your account, which you are asked to do when you next log in.",
+    notLinked: (provider: string) => `Have an account here that isn’t linked to ${provider} yet?`,
+    onceMore: "Log in as you did before, one last time. You will then link your account.",
+    link: (provider: string) => `Link ${provider}`,
+    linkMeaning: (provider: string, account: string) =>
+      `This server now requires ${provider}. Log in there to link it to your account ${account}. From then on, you log in only that way.`,
+    signUp: (provider: string) => `You get an account here by logging in with ${provider}.`,
+    noNewPassword: (provider: string) => `If your account is linked to ${provider}, log in there: you won’t get a mail.`
+  },
+
   /** Invitations, approval and the confirmation of addresses. */
   joining: {
     invited: "You have been invited.",

@@ -253,6 +253,19 @@ export const es: Texts = {
     expired: "Este inicio de sesión ha caducado o empezó en otro navegador. Vuelve a empezar."
   },
 
+  requiredSignOn: {
+    refused: "Este servidor exige el inicio de sesión único. Entra a través de su proveedor.",
+    linkFirst:
+      "Este servidor exige el inicio de sesión único. Vincula primero tu cuenta: se te pedirá la próxima vez que entres.",
+    notLinked: (provider) => `¿Tienes aquí una cuenta que aún no está vinculada a ${provider}?`,
+    onceMore: "Entra como antes, por última vez. Después vincularás tu cuenta.",
+    link: (provider) => `Vincular ${provider}`,
+    linkMeaning: (provider, account) =>
+      `Este servidor ahora exige ${provider}. Entra allí para vincularlo a tu cuenta ${account}. A partir de entonces, solo entrarás así.`,
+    signUp: (provider) => `Para tener una cuenta aquí, entra con ${provider}.`,
+    noNewPassword: (provider) => `Si tu cuenta está vinculada a ${provider}, entra allí: no recibirás ningún correo.`
+  },
+
   joining: {
     invited: "Has recibido una invitación.",
     invitedBy: (name) => `${name} te ha invitado.`,

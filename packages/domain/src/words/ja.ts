@@ -247,6 +247,20 @@ export const ja: Texts = {
     expired: "このログインは期限切れか、別のブラウザで開始されました。最初からやり直してください。"
   },
 
+  requiredSignOn: {
+    refused: "このサーバーではシングルサインオンが必須です。プロバイダー経由でログインしてください。",
+    linkFirst:
+      "このサーバーではシングルサインオンが必須です。先にアカウントを連携してください。次回のログイン時に案内されます。",
+    notLinked: (provider) => `${provider}とまだ連携していないアカウントをお持ちですか？`,
+    onceMore: "最後に一度だけ、これまでの方法でログインしてください。続けてアカウントを連携します。",
+    link: (provider) => `${provider}を連携`,
+    linkMeaning: (provider, account) =>
+      `このサーバーでは${provider}が必須になりました。そちらでログインして、アカウント ${account} と連携してください。以後はその方法でのみログインします。`,
+    signUp: (provider) => `${provider}でログインすると、ここにアカウントを作成できます。`,
+    noNewPassword: (provider) =>
+      `アカウントが${provider}と連携済みの場合、メールは届きません。そちらでログインしてください。`
+  },
+
   joining: {
     invited: "招待されています。",
     invitedBy: (name) => `${name}さんから招待されています。`,

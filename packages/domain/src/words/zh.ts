@@ -222,6 +222,18 @@ export const zh: Texts = {
     expired: "此次登录已过期，或是在另一个浏览器中开始的。请重新开始。"
   },
 
+  requiredSignOn: {
+    refused: "本服务器要求使用单点登录。请通过其提供方登录。",
+    linkFirst: "本服务器要求使用单点登录。请先关联你的账号，下次登录时会提示你关联。",
+    notLinked: (provider) => `你在这里的账号还没有关联 ${provider}？`,
+    onceMore: "请最后一次用原来的方式登录，然后关联你的账号。",
+    link: (provider) => `关联 ${provider}`,
+    linkMeaning: (provider, account) =>
+      `本服务器现在要求使用 ${provider}。请在那里登录，将其关联到你的账号 ${account}。此后你只能用这种方式登录。`,
+    signUp: (provider) => `使用 ${provider} 登录即可在这里创建账号。`,
+    noNewPassword: (provider) => `如果你的账号已关联 ${provider}，请在那里登录：你不会收到邮件。`
+  },
+
   joining: {
     invited: "你已收到邀请。",
     invitedBy: (name) => `${name} 邀请你加入。`,

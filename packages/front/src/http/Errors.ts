@@ -122,6 +122,16 @@ export const noAccess = withCode(
 
 export const staffOnly = withCode(forbidden("Only the staff can log in to this server"), "role_required")
 
+export const ssoRequired = withCode(
+  forbidden("This server requires single sign-on: log in or sign up through its provider, on the server's own pages"),
+  "sso_required"
+)
+
+export const linkRequired = withCode(
+  forbidden("This server requires single sign-on: first link your account to its provider"),
+  "link_required"
+)
+
 /** Mastodon's words, which apps compare. */
 export const loginDisabled = withCode(forbidden("Your login is currently disabled"), "account_locked")
 
@@ -130,3 +140,9 @@ export const tooManyAtOnce = new ApiError({
   error: "Too many concurrent requests, try again shortly",
   retryAfter: 1
 })
+
+/** For a feature that the previous release lacks (domain/releases/FeatureLevels.ts). */
+export const upgrading = withCode(
+  unavailable("This is available once the server's upgrade is finished", 60),
+  "upgrading"
+)

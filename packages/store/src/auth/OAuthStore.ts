@@ -4,6 +4,7 @@ import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, storable, texts } from "../db/Statement.ts"
 import * as KnownPlaces from "../logIn/KnownPlaces.ts"
+import * as Lockouts from "../logIn/Lockouts.ts"
 import * as LoginMethodsPostgres from "../logIn/LoginMethods.ts"
 import * as PendingLoginsPostgres from "../logIn/PendingLogins.ts"
 import * as SsoProviderPostgres from "../logIn/SsoProvider.ts"
@@ -81,6 +82,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ...KnownPlaces.make(sql),
     ...LoginMethodsPostgres.make(sql),
     ...PendingLoginsPostgres.make(sql),
+    ...Lockouts.make(sql),
     ...SsoProviderPostgres.make(sql),
     ...Logins.make(sql)
   }

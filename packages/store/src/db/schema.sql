@@ -2633,7 +2633,8 @@ CREATE TABLE sso_provider (
   issuer text NOT NULL,
   client_id text NOT NULL,
   client_secret text NOT NULL,
-  admits_everybody boolean NOT NULL
+  admits_everybody boolean NOT NULL,
+  required boolean
 );
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_pkey PRIMARY KEY (single);
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_single_check CHECK (single);

@@ -73,4 +73,25 @@ export interface Provider {
   readonly clientSecret: string
   /** Whether its people get an account whatever the sign-up mode is. */
   readonly admitsEverybody: boolean
+  /** Whether the owner has turned off log-in and sign-up by password (front/features/logIn/sso/Requirement.ts). */
+  readonly isRequired: boolean
+}
+
+/** What can be read of the provider without the encryption key. */
+export type ProviderRule = Pick<Provider, "isRequired" | "issuer" | "name">
+
+export const lockoutNamesMax = 20
+
+export interface People {
+  readonly count: number
+  /** The first in the order of their bytes, at most `lockoutNamesMax`. */
+  readonly usernames: ReadonlyArray<string>
+}
+
+/** The people who are not linked to a provider. */
+export interface Lockouts {
+  /** Their only way in is an identity at another provider. */
+  readonly lockedOut: People
+  /** Their password or passkey would only lead to linking. */
+  readonly mustLink: People
 }

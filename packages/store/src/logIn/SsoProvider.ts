@@ -6,11 +6,27 @@ import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as Secrets from "../secrets/Secrets.ts"
 import * as AccessMails from "./AccessMails.ts"
-import type { Provider } from "./LogInTypes.ts"
+import type { Provider, ProviderRule } from "./LogInTypes.ts"
+
+type Settings = Omit<Provider, "isRequired">
+
+const setRequired = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, issuer: string | null, audit: AuditInfo) {
+  const isRequired = issuer !== null
+  const changed = yield* sql`
+    UPDATE sso_provider SET required = ${isRequired}
+    WHERE (required IS TRUE) <> ${isRequired} AND issuer = coalesce(${issuer}::text, issuer) RETURNING 1`
+  if (changed.length === 0) return false
+  yield* ModerationLog.record(sql, audit, "change_settings", { subject: `sso_required = ${isRequired}` })
+  return true
+})
 
 const replace = Effect.fnUntraced(
-  function*(sql: SqlClient.SqlClient, provider: Provider | undefined, audit: AuditInfo) {
-    const [before] = yield* sql<{ issuer: string }>`SELECT issuer FROM sso_provider FOR UPDATE`
+  function*(sql: SqlClient.SqlClient, provider: Settings | undefined, audit: AuditInfo) {
+    const [before] = yield* sql<Pick<Provider, "clientId" | "issuer">>`
+      SELECT issuer, client_id AS "clientId" FROM sso_provider FOR UPDATE`
+    if (before?.issuer !== provider?.issuer || before?.clientId !== provider?.clientId) {
+      yield* setRequired(sql, null, audit)
+    }
     if (before !== undefined && before.issuer !== provider?.issuer) {
       yield* AccessMails.queueProviderEnded(sql, before.issuer)
     }
@@ -34,7 +50,7 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
   provider: Effect.flatMap(
     sql<Provider>`
       SELECT name, issuer, client_id AS "clientId", client_secret AS "clientSecret",
-        admits_everybody AS "admitsEverybody"
+        admits_everybody AS "admitsEverybody", required IS TRUE AS "isRequired"
       FROM sso_provider`,
     ([row]): Sql<Provider | undefined> =>
       row === undefined ? Effect.undefined : Effect.map(
@@ -42,6 +58,17 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
         (clientSecret) => ({ ...row, clientSecret })
       )
   ),
-  /** Undefined turns single sign-on off. Identities stay, and work again with the same issuer. */
-  setProvider: (provider: Provider | undefined, audit: AuditInfo) => sql.withTransaction(replace(sql, provider, audit))
+  providerRule: Effect.map(
+    sql<ProviderRule>`SELECT name, issuer, required IS TRUE AS "isRequired" FROM sso_provider`,
+    ([row]): ProviderRule | undefined => row
+  ),
+  /**
+   * Undefined turns single sign-on off. Identities stay, and work again with the same issuer. Another issuer or client
+   * is not required, since it may know nobody by their linked identity.
+   */
+  setProvider: (provider: Settings | undefined, audit: AuditInfo) => sql.withTransaction(replace(sql, provider, audit)),
+  /** Does nothing if the provider has another issuer by now. */
+  requireProvider: (issuer: string, audit: AuditInfo) => sql.withTransaction(setRequired(sql, issuer, audit)),
+  /** Returns false if single sign-on was not required. */
+  allowPasswords: (audit: AuditInfo) => sql.withTransaction(setRequired(sql, null, audit))
 })

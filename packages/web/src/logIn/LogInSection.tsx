@@ -5,7 +5,6 @@ import type { Entity } from "../api/Api.ts"
 import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
 import { useAdmin } from "../api/Admin.ts"
-import { ask } from "../parts/Ask.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -15,6 +14,8 @@ import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import { useWords } from "../words/Words.ts"
+import { askAboutLockouts } from "./Lockouts.tsx"
+import { RequireProvider } from "./RequireProvider.tsx"
 
 type Sso = Entity<"SingleSignOn">
 
@@ -35,9 +36,20 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
       say(words.saved)
     }, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSaving(false))
   }
+  const ending = provider?.required === true ? [texts.requirement.ends] : []
+  const save = (fields: Readonly<Record<string, FormDataEntryValue>>): void => {
+    const [issuer, clientId] = [fields["issuer"], fields["clientId"]].map((text) => (text as string).trim())
+    if (provider === null || (issuer === provider.issuer && clientId === provider.clientId)) return send("PUT", fields)
+    askAboutLockouts({
+      after: { issuer: issuer! },
+      meanings: [issuer === provider.issuer ? texts.lockouts.otherClient : texts.lockouts.otherIssuer, ...ending],
+      yes: words.save,
+      act: () => send("PUT", { ...fields, endsRequirement: provider.required })
+    })
+  }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    send("PUT", Object.fromEntries(new FormData(event.currentTarget)))
+    save(Object.fromEntries(new FormData(event.currentTarget)))
   }
   const fields = [
     ["name", texts.providerName, { defaultValue: provider?.name, maxLength: 50, dir: "auto" }],
@@ -54,7 +66,12 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
     }]
   ] as const
   const turnOff = (): void =>
-    ask({ text: texts.offMeaning, yes: texts.turnOff, no: texts.cancel }, () => send("DELETE"))
+    askAboutLockouts({
+      after: {},
+      meanings: [texts.offMeaning, ...ending],
+      yes: texts.turnOff,
+      act: () => send("DELETE")
+    })
   return (
     <form className="form" onSubmit={submit}>
       <div className="field">
@@ -87,6 +104,7 @@ export default function LogInSection(): ReactNode {
   const { panels } = useTexts("admin", admin)
   const texts = useTexts("secondFactor", secondFactor)
   const call = useAdmin()
+  const queries = useQueryClient()
   const { query, save } = useOptions()
   const sso = useQuery({ queryKey, queryFn: async () => (await call("GET", "sso")).data })
   return (
@@ -104,8 +122,15 @@ export default function LogInSection(): ReactNode {
         </Loaded>
       </Panel>
       <Panel title={texts.sso} hint={panels.ssoHint}>
-        <Loaded query={sso}>{(found) => <ProviderForm key={JSON.stringify(found)} {...found} />}</Loaded>
+        <Loaded query={sso}>
+          {(found) => <ProviderForm key={JSON.stringify({ ...found.provider, required: null })} {...found} />}
+        </Loaded>
       </Panel>
+      {sso.data?.provider && (
+        <Panel title={texts.requirement.passwords}>
+          <RequireProvider provider={sso.data.provider} onSaved={(now) => queries.setQueryData(queryKey, now)} />
+        </Panel>
+      )}
     </>
   )
 }

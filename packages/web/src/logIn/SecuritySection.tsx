@@ -16,7 +16,13 @@ const Opens = (
   { children, title }: { readonly title: string; readonly children: Parameters<typeof openDialog>[1] }
 ) => <button type="button" className="button" onClick={() => openDialog(title, children)}>{title}</button>
 
-const Row = ({ method, name }: { readonly method: Method; readonly name: string }): ReactNode => {
+interface RowProps {
+  readonly method: Method
+  readonly name: string
+  readonly isFixed: boolean
+}
+
+const Row = ({ isFixed, method, name }: RowProps): ReactNode => {
   const texts = useTexts("secondFactor", secondFactor)
   const { code } = useLocale()
   const remove = (): void =>
@@ -31,9 +37,11 @@ const Row = ({ method, name }: { readonly method: Method; readonly name: string 
         <span className="quiet">{texts.added(Times.full(Date.parse(method.created_at), code))}</span>
         {method.needs_password === true && <span className="quiet">{texts.onlyAfterPassword}</span>}
       </span>
-      <button type="button" className="button-quiet" aria-label={`${texts.remove}: ${name}`} onClick={remove}>
-        {texts.remove}
-      </button>
+      {!isFixed && (
+        <button type="button" className="button-quiet" aria-label={`${texts.remove}: ${name}`} onClick={remove}>
+          {texts.remove}
+        </button>
+      )}
     </li>
   )
 }
@@ -44,15 +52,19 @@ interface GroupProps {
   readonly methods?: ReadonlyArray<Method>
   /** Replaces the names of the methods. */
   readonly name?: string
+  /** Whether the methods cannot be removed. */
+  readonly isFixed?: boolean
   readonly children?: ReactNode
 }
 
-const Group = ({ children, hint, methods = [], name, title }: GroupProps): ReactNode => (
+const Group = ({ children, hint, isFixed = false, methods = [], name, title }: GroupProps): ReactNode => (
   <section className="setting">
     <h2>{title}</h2>
     <p className="quiet">{hint}</p>
     {methods.length > 0 && (
-      <ul className="logins">{methods.map((one) => <Row key={one.id} method={one} name={name ?? one.name} />)}</ul>
+      <ul className="logins">
+        {methods.map((one) => <Row key={one.id} method={one} name={name ?? one.name} isFixed={isFixed} />)}
+      </ul>
     )}
     {children}
   </section>
@@ -64,13 +76,18 @@ const Groups = ({ state }: { readonly state: Methods }): ReactNode => {
   const { passkey_origin: origin, provider } = state
   const ofType = (type: Method["type"]) => state.methods.filter((one) => one.type === type)
   const isOn = hasSecondFactor(state)
+  const isRequired = state.password_use !== "everything"
   return (
     <>
       <section className="setting">
         <p>{isOn ? texts.isOn : texts.isOff}</p>
         {state.second_factor_required && !isOn && <p className="field-error">{texts.required}</p>}
       </section>
-      <Group title={texts.passkeys} hint={texts.passkeysHint} methods={ofType("passkey")}>
+      <Group
+        title={texts.passkeys}
+        hint={isRequired ? texts.requirement.passkeysHint : texts.passkeysHint}
+        methods={ofType("passkey")}
+      >
         {origin === location.origin
           ? <Opens title={texts.addPasskey}>{(close) => <AddPasskey close={close} />}</Opens>
           : <p>{origin === null ? texts.noPasskeys : texts.passkeysAt(origin)}</p>}
@@ -93,7 +110,8 @@ const Groups = ({ state }: { readonly state: Methods }): ReactNode => {
       {provider !== null && (
         <Group
           title={texts.sso}
-          hint={texts.ssoHint(provider.name)}
+          hint={isRequired ? texts.requirement.onlyWith(provider.name) : texts.ssoHint(provider.name)}
+          isFixed={isRequired}
           methods={isLinked(state) ? ofType("sso") : []}
           name={provider.name}
         >

@@ -1,4 +1,4 @@
-/** Stands in for the field of the current password, if the account has none. */
+/** Stands in for the field of the current password, if the account has none or must use single sign-on. */
 import type { ReactNode } from "react"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
@@ -20,10 +20,11 @@ export const WithoutPassword = ({ isRefused, state }: Props): ReactNode => {
   const openProvider = useProvider()
   if (state.confirmed && !isRefused) return <p className="quiet">{texts.confirmed}</p>
   const provider = isLinked(state) ? state.provider : null
+  const hint = state.has_password ? texts.requirement.confirmFirst : texts.confirmFirst
   return (
     <div className="field">
       <p className={isRefused ? "field-error" : "quiet"} role={isRefused ? "alert" : undefined}>
-        {provider === null ? texts.needsPassword : texts.confirmFirst}
+        {provider === null ? texts.needsPassword : hint}
       </p>
       {provider !== null && (
         <div>

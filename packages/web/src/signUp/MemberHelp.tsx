@@ -9,7 +9,7 @@ import { roleOf } from "../auth/Roles.ts"
 import { adminAccountQuery } from "../moderation/sanctions/Queries.ts"
 import { useOwnRole } from "../moderation/sanctions/useOwnRole.ts"
 import { ask } from "../parts/Ask.tsx"
-import { explainFailure } from "../parts/ExplainFailure.ts"
+import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
@@ -34,7 +34,8 @@ export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
     (): void =>
       void call("POST", `accounts/${id}/${verb}`, params).then(() => say(done), (error: unknown) => {
         const status = error instanceof MastoHttpError ? error.statusCode : 0
-        say(status === 403 ? setup.notForRole : refusals[status] ?? explainFailure(error, words))
+        const known = codeOf(error) === "sso_required" ? undefined : refusals[status]
+        say(status === 403 ? setup.notForRole : known ?? explainFailure(error, words))
       })
   const confirm = run("confirm", { email }, texts.confirmed, { 409: texts.otherAddress })
   const reset = run("send_password_reset", {}, texts.linkSent, {

@@ -128,6 +128,17 @@ export const singleSignOn = async ({ actor, join, olga, provider, servers }: Cas
   const browser = actor("sam's browser")
   await atProvider(browser, (await browser.visit("/log-in/sso")).location, "linked")
   await enter(browser)
+
+  const una = await join(actor("una"), 1)
+  await olga.visit("/log-in?next=/settings")
+  await atProvider(olga, (await olga("POST /log-in/sso/link", { password, to: "/settings" })).url, "olga")
+  await olga(`GET x/admin/sso/lockouts?issuer=${provider.settings.issuer}&required=true`)
+  await olga("PATCH x/admin/sso", { required: true })
+  const unasBrowser = actor("una's browser")
+  const linking = /href="(\/log-in\/sso\/linking[^"]*)"/.exec((await logIn(unasBrowser, "una")).text)![1]!
+  await atProvider(unasBrowser, (await unasBrowser.visit(linking)).location, "una")
+  await enter(unasBrowser)
+  await una("GET x/account/log-in")
   await olga("DELETE x/admin/sso")
   await sam("GET x/account/log-in")
 }

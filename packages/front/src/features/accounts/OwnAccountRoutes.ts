@@ -19,13 +19,19 @@ import { confirm } from "../logIn/passwords/Confirmation.ts"
 import { rememberNetwork } from "../logIn/passwords/LogIn.ts"
 import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
 import { hashFor } from "../logIn/passwords/NewPassword.ts"
+import type * as Requirement from "../logIn/sso/Requirement.ts"
 import type { MailSender } from "../mail/MailSender.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import * as AccountChanges from "./AccountChanges.ts"
 import * as AccountSchemas from "./AccountSchemas.ts"
 import * as OwnRemoval from "./OwnRemoval.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens">, OwnRemoval.Needs {
+interface Needs
+  extends
+    Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens">,
+    OwnRemoval.Needs,
+    Pick<Requirement.Needs, "ssoProvider">
+{
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
   readonly mails: MailStore["Service"]

@@ -6,14 +6,12 @@ import type { Post } from "@rookery/domain/posts/Post"
 import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { type ApiError, unavailable, withCode } from "../../http/Errors.ts"
+import { type ApiError, upgrading } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 
 export interface Needs {
   readonly featureLevels: Pick<FeatureLevelStore["Service"], "allEverywhere">
 }
-
-const upgrading = withCode(unavailable("This is available once the server's upgrade is finished", 60), "upgrading")
 
 export const checkUpgraded = ({ featureLevels }: Needs): Effect.Effect<void, ApiError | StoreError> =>
   Effect.flatMap(featureLevels.allEverywhere("audiences"), (is) => is ? Effect.void : Effect.fail(upgrading))

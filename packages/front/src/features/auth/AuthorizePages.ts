@@ -77,9 +77,11 @@ export const loginFields = (words: Words, name: string): Markup => html`<label f
 <input id="password" name="password" type="password" autocomplete="current-password" dir="ltr" required>
 <p class="hint"><a href="${forgotPath}">${words.forgot}</a></p>`
 
+/** Puts the form for a password among the other ways to log in. */
+export type Ways = (form: Markup) => Markup
+
 interface LoginPage {
-  /** Links to the ways that need no password. */
-  readonly ways?: Markup
+  readonly ways: Ways
   readonly status?: number
   readonly problem?: string
   readonly name?: string
@@ -90,7 +92,7 @@ export const login = (
   server: Server,
   request: AuthorizeRequest,
   browser: BrowserSession,
-  options: LoginPage = {},
+  options: LoginPage,
   words = english
 ): Answer =>
   pageOf(server, words, {
@@ -102,9 +104,11 @@ export const login = (
 <p>${inSentence(words.consent.asks, programOf(request, words))}</p>
 ${recipientOf(request, words)}
 ${problemLine(options.problem)}
-<form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
+${
+  options.ways(html`<form method="post" action="${path}">${hiddenFieldsOf(request, browser)}
 ${loginFields(words, options.name ?? "")}
-<button class="first" name="step" value="log_in">${words.logIn}</button></form>${options.ways}`
+<button class="first" name="step" value="log_in">${words.logIn}</button></form>`)
+}`
   })
 
 /** Broad scopes have a description. The names of narrow scopes explain themselves. */

@@ -19,6 +19,7 @@ import { core, documented, open, personal, type Request, type Route, route, with
 import * as AccountJson from "../accounts/AccountJson.ts"
 import { logIn } from "../logIn/passwords/LogIn.ts"
 import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
+import type * as Requirement from "../logIn/sso/Requirement.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as AuthChanges from "./AuthChanges.ts"
@@ -26,7 +27,9 @@ import * as AuthSchemas from "./AuthSchemas.ts"
 import * as Clients from "./Clients.ts"
 import * as Secrets from "./Secrets.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "bus" | "registry" | "settings" | "tokens"> {
+interface Needs
+  extends Pick<Deps, "accounts" | "bus" | "registry" | "settings" | "tokens">, Pick<Requirement.Needs, "ssoProvider">
+{
   readonly joining: Joining | undefined
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
@@ -156,14 +159,14 @@ const grant = (deps: Needs, request: Request, app: OAuthApp, input: TokenInput):
 }
 
 /** The supported grant types, which the discovery document lists too. */
-export const grantTypes = (settings: Needs["settings"]): ReadonlyArray<string> => [
+export const grantTypes = (hasPasswordGrant: boolean): ReadonlyArray<string> => [
   "authorization_code",
   "client_credentials",
-  ...(settings.passwordGrant ? ["password"] : [])
+  ...(hasPasswordGrant ? ["password"] : [])
 ]
 
 const create = (deps: Needs) => {
-  const supported = grantTypes(deps.settings)
+  const supported = grantTypes(deps.settings.passwordGrant)
   return route("POST", "/oauth/token", open, (request) =>
     Effect.gen(function*() {
       const input = yield* decodeToken(request.fields)

@@ -5,6 +5,8 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
+import { signUpPath } from "../logIn/AccountPages.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import * as AdminSettingsRoutes from "./AdminSettingsRoutes.ts"
 import * as ChecklistRoutes from "./ChecklistRoutes.ts"
 import type { Instance } from "./Instance.ts"
@@ -32,10 +34,12 @@ export const make = (
       const current = hold.current()
       return current !== undefined && current.networks.length === 0 && current.endsAt.getTime() > Date.now()
     }
+    const signUpUrl = (): string | null =>
+      hasWebApp && Requirement.providerOf(deps) ? deps.settings.publicUrl + signUpPath : null
     const needs = { ...deps, activity, ids: yield* IdSource, totals }
     return {
       routes: [
-        ...InstanceRoutes.routes({ ...needs, holdsAllSignUps }),
+        ...InstanceRoutes.routes({ ...needs, holdsAllSignUps, signUpUrl }),
         ...AdminSettingsRoutes.routes(needs),
         ...ChecklistRoutes.routes(needs),
         ...SetupRoutes.routes(needs, hasWebApp),

@@ -106,7 +106,8 @@ const timelinesAccess = (isMembersOnly: boolean) => {
   return { live_feeds: both, hashtag_feeds: both, trending_link_feeds: both }
 }
 
-export const v2 = (settings: FrontSettings, totals: Totals, isHeld = false) => ({
+/** `signUpUrl` is the page to which apps must send people, in place of their own form. */
+export const v2 = (settings: FrontSettings, totals: Totals, isHeld: boolean, signUpUrl: string | null) => ({
   domain: hostOf(settings.publicUrl),
   title: settings.title,
   version: versionOf(settings),
@@ -136,7 +137,7 @@ export const v2 = (settings: FrontSettings, totals: Totals, isHeld = false) => (
     reason_required: false,
     message: modeOf(settings) === "invitation" ? "<p>You need an invitation to sign up here.</p>" : null,
     min_age: null,
-    url: null
+    url: signUpUrl
   },
   for_you: optionsOf(settings).for_you,
   members_only: optionsOf(settings).members_only,

@@ -17,6 +17,7 @@ interface Needs extends Pick<Deps, "settings"> {
   readonly activity: Activity
   readonly holdsAllSignUps: () => boolean
   readonly instance: Pick<Instance, "changedAt">
+  readonly signUpUrl: () => string | null
   readonly totals: Totals
 }
 
@@ -32,7 +33,7 @@ const header =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 600 200"><rect width="600" height="200" fill="#2b3a4a"/></svg>'
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const { activity, holdsAllSignUps, instance, settings, totals } = deps
+  const { activity, holdsAllSignUps, instance, settings, signUpUrl, totals } = deps
   // These routes read no token.
   const publicTotals = Effect.suspend(() =>
     settings.isBackendOnly === true ? Effect.succeed({ accounts: 0, posts: 0, activeMonth: 0 }) : totals
@@ -57,10 +58,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       ),
       { summary: "The server's about page", answer: CommunitySchemas.ServerText }
     ),
-    documented(core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now, holdsAllSignUps()))), {
-      summary: "About the server, with its limits and features",
-      answer: Output.partial(InstanceSchemas.Instance)
-    }),
+    documented(
+      core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now, holdsAllSignUps(), signUpUrl()))),
+      {
+        summary: "About the server, with its limits and features",
+        answer: Output.partial(InstanceSchemas.Instance)
+      }
+    ),
     documented(
       route(
         "GET",

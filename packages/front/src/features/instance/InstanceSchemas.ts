@@ -100,7 +100,7 @@ export const Instance = entity("Instance", "The server, its limits and its featu
     ...each(["enabled", "approval_required", "reason_required"], Flag),
     message: orNull(Html),
     min_age: Null,
-    url: Null
+    url: about(orNull(Url), "The sign-up page, if single sign-on is required")
   }),
   for_you: about(Flag, 'Whether the ranked timeline "For you" is on'),
   members_only: about(Flag, "Whether nothing is readable without a token"),

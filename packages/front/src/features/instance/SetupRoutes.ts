@@ -27,6 +27,7 @@ import * as BrowserSession from "../logIn/BrowserSession.ts"
 import * as SecondFactor from "../logIn/factors/SecondFactor.ts"
 import { logIn } from "../logIn/passwords/LogIn.ts"
 import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
+import type * as Requirement from "../logIn/sso/Requirement.ts"
 import { enter, firstSteps } from "../logIn/WebLogInRoutes.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import { problemsOf } from "../signUp/FieldProblems.ts"
@@ -42,7 +43,9 @@ const readSettings = Input.texts(...Object.values(SettingsInput.fieldNames))
 const sentCode = Input.has("otp")
 
 interface Needs
-  extends Pick<Deps, "accounts" | "bus" | "directory" | "hydration" | "registry" | "settings" | "tokens">
+  extends
+    Pick<Deps, "accounts" | "bus" | "directory" | "hydration" | "registry" | "settings" | "tokens">,
+    Pick<Requirement.Needs, "ssoProvider">
 {
   readonly ids: IdSource["Service"]
   readonly instance: Instance
@@ -74,10 +77,11 @@ const formOf = ({ instance, settings }: Needs, request: Request): SetupPages.For
   }
 }
 
-/** Whoever has the link runs the server, so `BACKEND_ONLY` and reserved names do not apply. */
+/** Whoever has the link runs the server, so `BACKEND_ONLY`, reserved names and required single sign-on do not apply. */
 const forOwner = (deps: Needs): Needs => ({
   ...deps,
-  settings: { ...deps.settings, isBackendOnly: false, reservedUsernames: [] }
+  settings: { ...deps.settings, isBackendOnly: false, reservedUsernames: [] },
+  ssoProvider: { current: () => undefined }
 })
 
 /** Nor do the mode of sign-up and blocks. */

@@ -10,10 +10,11 @@ import { core, documented, open, type Route, route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import { grantTypes } from "../auth/TokenRoutes.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
 import * as InstanceSchemas from "./InstanceSchemas.ts"
 
-type Needs = Pick<Deps, "accounts" | "settings">
+type Needs = Pick<Deps, "accounts" | "settings"> & Requirement.Needs
 
 const resourceLengthMax = 2_000
 
@@ -73,9 +74,9 @@ const hostMeta = (publicUrl: string): ReadonlyArray<Route> => {
 }
 
 /** Metadata of the OAuth server (RFC 8414), with the contract's additions. */
-const authorizationServer = ({ settings }: Needs) => {
-  const { publicUrl } = settings
-  const answer = Answer.json({
+const authorizationServer = (deps: Needs) => {
+  const { passwordGrant, publicUrl } = deps.settings
+  const answer = () => Answer.json({
     issuer: `${publicUrl}/`,
     service_documentation: `${publicUrl}/api/x/`,
     authorization_endpoint: `${publicUrl}/oauth/authorize`,
@@ -87,10 +88,10 @@ const authorizationServer = ({ settings }: Needs) => {
     response_types_supported: ["code"],
     response_modes_supported: ["query"],
     code_challenge_methods_supported: ["S256"],
-    grant_types_supported: grantTypes(settings),
+    grant_types_supported: grantTypes(passwordGrant && Requirement.providerOf(deps) === undefined),
     token_endpoint_auth_methods_supported: ["client_secret_basic", "client_secret_post"]
   })
-  return route("GET", "/.well-known/oauth-authorization-server", open, () => Effect.succeed(answer))
+  return route("GET", "/.well-known/oauth-authorization-server", open, () => Effect.sync(answer))
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

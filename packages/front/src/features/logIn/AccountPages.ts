@@ -55,7 +55,7 @@ export const logIn = (
   server: Server,
   words: Words,
   browser: BrowserSession,
-  options: FormPage & { readonly problem?: string; readonly name?: string; readonly ways?: Markup }
+  options: FormPage & { readonly problem?: string; readonly name?: string; readonly ways: AuthorizePages.Ways }
 ): Answer =>
   page({
     server: server.title,
@@ -67,9 +67,11 @@ export const logIn = (
     ...server.demoLogins && { script: sendNamedForm },
     body: html`<h1>${words.logInTo(server.title)}</h1>
 ${AuthorizePages.problemLine(options.problem)}${demoForms(server, words, browser, options.next)}
-<form method="post" action="${logInPath}">${formFields(browser, options.next)}
+${
+  options.ways(html`<form method="post" action="${logInPath}">${formFields(browser, options.next)}
 ${AuthorizePages.loginFields(words, options.name ?? "")}
-<button class="${server.demoLogins === undefined ? "first" : ""}">${words.logIn}</button></form>${options.ways}
+<button class="${server.demoLogins === undefined ? "first" : ""}">${words.logIn}</button></form>`)
+}
 ${
   server.registrationsOpen
     ? html`<p>${words.newHere} <a href="${linkTo(signUpPath, options.next)}">${words.signUp}</a></p>`
@@ -125,6 +127,8 @@ export interface SignUpPage extends FormPage {
   readonly action?: string | undefined
   /** Other ways to sign up, below the form. */
   readonly ways?: Markup | undefined
+  /** The name of the provider, if it is the only way. The page then has no form. */
+  readonly requiredProvider?: string | undefined
 }
 
 export const signUp = (
@@ -142,21 +146,13 @@ export const signUp = (
     password = "",
     problem,
     problems = {},
+    requiredProvider,
     status = 200,
     username = "",
     ways
   }: SignUpPage
-): Answer =>
-  page({
-    server: server.title,
-    language: words.language,
-    title: `${words.signUp} · ${server.title}`,
-    status,
-    formAction: "'self'",
-    headers: [...browser.headers, ...headers],
-    body: html`<h1>${words.join(server.title)}</h1>${intro}
-${AuthorizePages.problemLine(problem)}
-<form method="post" action="${action}">${formFields(browser, next)}
+): Answer => {
+  const form = html`<form method="post" action="${action}">${formFields(browser, next)}
 ${
   field({
     name: "username",
@@ -185,10 +181,21 @@ ${
     ? html``
     : html`<p class="error">${problems["agreement"]}</p>`
 }
-<button class="first">${words.create}</button></form>${ways}
+<button class="first">${words.create}</button></form>`
+  return page({
+    server: server.title,
+    language: words.language,
+    title: `${words.signUp} · ${server.title}`,
+    status,
+    formAction: "'self'",
+    headers: [...browser.headers, ...headers],
+    body: html`<h1>${words.join(server.title)}</h1>${intro}
+${AuthorizePages.problemLine(problem)}
+${requiredProvider === undefined ? form : html`<p>${words.requiredSignOn.signUp(requiredProvider)}</p>`}${ways}
 <p>${words.haveAccount} <a href="${linkTo(logInPath, next)}">${words.logIn}</a></p>
 <p><a href="/">${words.backTo(server.title)}</a></p>`
   })
+}
 
 export const signUpClosed = (server: Server, words: Words): Answer =>
   page({

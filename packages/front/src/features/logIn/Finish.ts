@@ -17,6 +17,8 @@ import { anyAccount } from "../RouteSteps.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as StatusLink from "../signUp/StatusLink.ts"
 import * as BrowserSession from "./BrowserSession.ts"
+import * as Paths from "./Paths.ts"
+import * as Requirement from "./sso/Requirement.ts"
 import * as StepPages from "./StepPages.ts"
 import * as Steps from "./Steps.ts"
 
@@ -25,7 +27,12 @@ export const readDestination = Input.texts("to")
 /** Requests of a log-in with the provider or a passkey: one that begins it, and one that can only follow that. */
 export const roundTrip = 2
 
-export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
+/** The only way that logs a browser in while single sign-on is required. */
+export const byProvider = "single sign-on"
+
+export interface Needs
+  extends Pick<Deps, "accounts" | "registry" | "settings">, Pick<Requirement.Needs, "ssoProvider">
+{
   readonly joining: Joining
   readonly oauth: OAuthStore["Service"]
 }
@@ -93,7 +100,18 @@ export const logIn = (
   Effect.gen(function*() {
     if (!(yield* Steps.end(deps, step))) return StepPages.expired(deps.settings, words)
     yield* BackendOnly.checkLogIn(deps, account)
-    const found = yield* deps.accounts.credentials((yield* anyAccount(deps, account)).username)
+    const { username } = yield* anyAccount(deps, account)
+    const required = way === byProvider ? undefined : Requirement.providerOf(deps)
+    if (required !== undefined) {
+      if ((yield* Requirement.useOf(deps, account)) === "nothing") {
+        yield* logFailure(request, way, "single sign-on is required", account)
+        const again = Paths.ssoStart(step.data.to, "")
+        return StepPages.stopped(deps.settings, words, 403, words.requiredSignOn.refused, again)
+      }
+      const key = yield* Steps.save(deps, Steps.make("linking", browser, account, { to: step.data.to }))
+      return StepPages.linking(deps.settings, words, required.name, username, key)
+    }
+    const found = yield* deps.accounts.credentials(username)
     if (found?.waitsFor) {
       const page = yield* StatusLink.make(deps, account)
       return goTo(page, BrowserSession.rememberSignUp(deps, StatusLink.keyIn(page)))

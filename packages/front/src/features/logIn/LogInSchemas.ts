@@ -1,4 +1,5 @@
 /** Describes ways to log in. */
+import { lockoutNamesMax } from "@rookery/store/logIn/LogInStore"
 import {
   about,
   Count,
@@ -14,6 +15,7 @@ import {
   Time,
   Url
 } from "../../http/Output.ts"
+import { uses } from "./sso/Requirement.ts"
 
 export const LogInMethods = entity("LogInMethods", "How the caller can log in", () => ({
   methods: list(object({
@@ -27,6 +29,7 @@ export const LogInMethods = entity("LogInMethods", "How the caller can log in", 
   recovery_codes_left: Count,
   second_factor_required: Flag,
   has_password: Flag,
+  password_use: about(oneOf(uses), "What a password is good for. It is `everything` unless single sign-on is required"),
   confirmed: about(Flag, "Whether the provider has just confirmed the caller"),
   passkey_origin: about(orNull(Url), "Where passkeys work"),
   provider: orNull(object({ name: Text, issuer: Url }))
@@ -38,5 +41,13 @@ export const AddedFactor = entity("AddedFactor", "What follows from a new second
 
 export const SingleSignOn = entity("SingleSignOn", "The settings of single sign-on", () => ({
   redirect_uri: about(Url, "The provider must know it"),
-  provider: orNull(object({ name: Text, issuer: Url, client_id: Text, admits_everybody: Flag }))
+  provider: orNull(object({ name: Text, issuer: Url, client_id: Text, admits_everybody: Flag, required: Flag }))
+}))
+
+const people = () => object({ count: Count, usernames: about(list(Text), `At most ${lockoutNamesMax} of them`) })
+
+export const Lockouts = entity("Lockouts", "Who could not log in after a change of single sign-on", () => ({
+  locked_out: about(people(), "They have no password or passkey, and are linked to another issuer"),
+  must_link: about(people(), "Their password or passkey would only lead to linking, for which they need an identity"),
+  silent_datacenters: about(list(Text), "These did not answer, so their people are not counted")
 }))

@@ -23,6 +23,7 @@ import * as Passkeys from "./factors/Passkeys.ts"
 import * as LogInSchemas from "./LogInSchemas.ts"
 import * as MethodChanges from "./MethodChanges.ts"
 import * as Confirmation from "./passwords/Confirmation.ts"
+import * as Requirement from "./sso/Requirement.ts"
 import * as Steps from "./Steps.ts"
 
 const readPassword = Input.texts("password")
@@ -82,6 +83,7 @@ const read = (deps: Needs): Route =>
           recovery_codes_left: methods.filter(({ kind }) => kind === "recovery").length,
           second_factor_required: (yield* deps.accounts.secondFactor(me.id)).isRequired,
           has_password: typeof found?.passwordHash === "string",
+          password_use: yield* Requirement.useOf(deps, me.id),
           confirmed: (yield* Steps.findForToken(deps.oauth, "confirmed", tokenOf(request))) !== undefined,
           passkey_origin: Passkeys.partyOf(deps.settings)?.origin ?? null,
           provider: provider === undefined ? null : { name: provider.name, issuer: provider.issuer }
@@ -217,11 +219,14 @@ const remove = (deps: Needs): Route =>
     input: readPassword,
     fields: passwordField,
     answer: Output.empty,
-    errors: { 422: "I must keep this second factor, or have no password besides the provider" }
+    errors: { 422: "I must keep this second factor or this link, or have no password besides the provider" }
   }, (request, me) =>
     Effect.gen(function*() {
       const method = (yield* deps.oauth.methods(me.id)).find(({ id }) => String(id) === request.params[0])
       if (method === undefined) return yield* Effect.fail(notFound())
+      if (method.kind === "sso" && method.name === Requirement.providerOf(deps)?.issuer) {
+        return yield* Effect.fail(withCode(invalid("This server requires single sign-on"), "sso_required"))
+      }
       const { passwordHash } = yield* confirm(deps, request, me)
       if (method.kind === "sso" && passwordHash === null) {
         return yield* Effect.fail(withCode(invalid("Choose a password first"), "password_required"))

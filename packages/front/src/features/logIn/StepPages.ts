@@ -4,7 +4,7 @@ import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
-import { html, type Markup, type Page, page } from "../pages/Html.ts"
+import { html, inSentence, type Markup, type Page, page } from "../pages/Html.ts"
 import { explain } from "../pages/Refusals.ts"
 import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
 import { checkbox, field, type Problems } from "./AccountPages.ts"
@@ -134,6 +134,23 @@ ${problemLine(problems["agreement"])}
 <button class="first">${words.create}</button></form>
 <p>${words.haveAccount} ${linkInstead(provider)}</p>`
   })
+}
+
+/** It has a link and no form, since browsers do not let our forms lead to another site. */
+export const linking = (server: Server, words: Words, provider: string, username: string, key: string): Answer => {
+  const { link, linkMeaning } = words.requiredSignOn
+  return titled(
+    server,
+    words,
+    {},
+    {
+      title: link(provider),
+      body: html`<p>${
+        inSentence((name) => linkMeaning(provider, name), html`<bdi><strong>@${username}</strong></bdi>`)
+      }</p>
+<p><a class="way" href="${Paths.withQuery(Paths.ssoLinking, { key })}">${words.steps.withProvider(provider)}</a></p>`
+    }
+  )
 }
 
 /** A log-in that cannot go on. `again` is the path that begins it anew. */

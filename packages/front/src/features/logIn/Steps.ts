@@ -20,14 +20,18 @@ interface OfBrowser {
   readonly "second factor": { readonly to: string; readonly way: string; readonly challenge: string }
   /** Nothing is proved yet. */
   readonly passkey: { readonly to: string; readonly challenge: string }
+  /** The account has given all its proofs, but single sign-on is required, and it is not linked yet. */
+  readonly linking: { readonly to: string }
   /** The person is at the provider. `tokenHash` names who is to be confirmed: a token or a browser. */
   readonly provider: {
     readonly to: string
-    readonly purpose: "confirm" | "link" | "log in"
+    readonly purpose: "confirm" | "link" | "link and log in" | "log in"
     readonly issuer: string
     readonly verifier: string
     readonly nonce: string
     readonly tokenHash: string
+    /** The key of the step `linking`, for the purpose `link and log in`. */
+    readonly linkingKey?: string
     /** The id of the invitation with which the person came. Its code is a secret. */
     readonly invitation?: string
   }

@@ -19,6 +19,7 @@ import * as Secrets from "../auth/Secrets.ts"
 import { contactOf } from "../instance/InstanceJson.ts"
 import { logInPath } from "../logIn/AccountPages.ts"
 import * as ResetLink from "../logIn/passwords/ResetLink.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import * as SanctionTexts from "../moderation/sanctions/SanctionTexts.ts"
 import * as InvitationLink from "../signUp/invitations/InvitationLink.ts"
 import { confirmPath } from "../signUp/StatusLink.ts"
@@ -165,7 +166,13 @@ const personalInvitation: Writer = ({ accounts, settings, signUps: { invitations
     return { to: found.invitee.email, server: facts.server, subject: subject(facts), text }
   })
 
-const withResetLink = toAccount(({ oauth, settings }, account) => ResetLink.make(oauth, settings, account))
+const withResetLink = toAccount((deps, account) =>
+  Effect.flatMap(
+    Requirement.storedUseOf(deps, account),
+    (use): Exclude<Link, string> =>
+      use === "nothing" ? Effect.undefined : ResetLink.make(deps.oauth, deps.settings, account)
+  )
+)
 
 type StaffKind = "appeal-waits" | "group-deleted" | "post-deleted" | "role-changed" | "sanction" | "sanction-lifted"
 

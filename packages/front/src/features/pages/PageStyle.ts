@@ -84,6 +84,7 @@ button.plain { background: none; border: 0; border-radius: 0; padding: 0; margin
 .demo button { width: 100%; min-height: var(--target); margin: 6px 0; border-radius: 22px; }
 a.way { display: block; padding: 9px 20px; border: 1px solid var(--line); border-radius: 22px; color: inherit;
   font-weight: 600; text-align: center; text-decoration: none; }
+summary { padding: 10px 0; cursor: pointer; }
 a.way:hover { background: var(--soft); }
 :focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
 :is(input, textarea, select):focus-visible { outline-offset: 0; }

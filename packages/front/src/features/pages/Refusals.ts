@@ -4,7 +4,7 @@ import type { Words } from "@rookery/domain/words/Words"
 import type { IncomingMessage } from "node:http"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Answer } from "../../http/Answer.ts"
-import { type ApiError, noAccess, staffOnly } from "../../http/Errors.ts"
+import { type ApiError, linkRequired, noAccess, ssoRequired, staffOnly } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
@@ -31,6 +31,8 @@ export const explain = (words: Words, error: ApiError): string => {
   if (error instanceof Unreachable) return words.unreachable[error.outcome]
   if (error === noAccess) return texts.noAccess
   if (error === staffOnly) return texts.staffOnly
+  if (error === ssoRequired) return words.requiredSignOn.refused
+  if (error === linkRequired) return words.requiredSignOn.linkFirst
   if (error.status === 429) return withWait(words, texts.tooMany, error)
   if (error.status === 503) return withWait(words, texts.busy, error)
   if (error.status === 413) return texts.tooLarge

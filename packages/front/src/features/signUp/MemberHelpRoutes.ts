@@ -3,6 +3,7 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { type HelpResult, helpResults } from "@rookery/domain/signUp/MemberHelp"
 import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, Schema, type Scope } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"
@@ -15,11 +16,15 @@ import * as Output from "../../http/Output.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import { actOf, administrative, decodeReason, notAllowed } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import type { Joining } from "./Joining.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> {
+interface Needs
+  extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens">, Pick<Requirement.Needs, "ssoProvider">
+{
+  readonly oauth: OAuthStore["Service"]
   readonly joining: Joining
   readonly rateLimits: RateLimits["Service"]
 }
@@ -41,18 +46,19 @@ const question = {
   isWrite: true,
   millis: 3_000,
   request: Asked,
-  answer: Schema.Literals([...helpResults, "NoMail"])
+  answer: Schema.Literals([...helpResults, "NoMail", "Linked"])
 }
 
 const conflict = (error: string): ApiError => new ApiError({ status: 409, error })
 
-const refusals: Readonly<Record<Exclude<HelpResult, "Confirmed" | "Done"> | "NoMail", () => ApiError>> = {
+const refusals: Readonly<Record<Exclude<HelpResult, "Confirmed" | "Done"> | "Linked" | "NoMail", () => ApiError>> = {
   NotFound: notFound,
   NotAllowed: () => notAllowed,
   OtherAddress: () => conflict("The account has another email address by now. Check it again"),
   NoAddress: () => withCode(conflict("The account has no email address"), "email_required"),
   Pending: () => withCode(conflict("The account waits for its confirmation or approval"), "account_pending"),
   NoMail: () => invalid("This server sends no mail. Its operator can run `rookery accounts password NAME`"),
+  Linked: () => withCode(conflict("The account must log in through single sign-on"), "sso_required"),
   QueueFull: () => unavailable("Too many mails wait to be sent", 60)
 }
 
@@ -73,6 +79,9 @@ export const make = (deps: Needs): Effect.Effect<ReadonlyArray<Route>, never, Sc
 
     const carryOut = Effect.fnUntraced(function*({ action, ...help }: Asked) {
       if (action.kind === "reset" && deps.settings.mail === undefined) return "NoMail" as const
+      if (action.kind === "reset" && (yield* Requirement.useOf(deps, help.account)) === "nothing") {
+        return "Linked" as const
+      }
       const result = yield* action.kind === "reset"
         ? store.mailResetLink(help)
         : store.confirmMember(help, action.email)
@@ -119,7 +128,7 @@ export const make = (deps: Needs): Effect.Effect<ReadonlyArray<Route>, never, Sc
         input: decodeReason,
         answer: Output.empty,
         errors: {
-          409: "The account is pending, or has no address",
+          409: "The account is pending, has no address, or must use single sign-on",
           422: "The server sends no mail",
           429: `The account has got ${linksPerHour} links within an hour`
         }

@@ -6,7 +6,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Proofs from "../../admission/Proofs.ts"
 import type { Answer } from "../../http/Answer.ts"
-import type { ApiError } from "../../http/Errors.ts"
+import { type ApiError, ssoRequired } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -27,6 +27,7 @@ import * as Rules from "../community/Rules.ts"
 import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import * as Places from "../logIn/Places.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import { html, inSentence, type Markup } from "../pages/Html.ts"
 import { explain, invitationsPass } from "../pages/Refusals.ts"
 import * as Cells from "./Cells.ts"
@@ -164,6 +165,7 @@ const visit =
             ? { password, hasAgreed: agreement }
             : {},
           action: isForCrowd(deps.settings, terms) ? crowdUrl : undefined,
+          requiredProvider: Requirement.providerOf(deps)?.name,
           ways: waysFor(request, inviteCode, next),
           next,
           intro: html`${
@@ -193,7 +195,9 @@ export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
         "ApiError",
         (error) =>
           Effect.succeed(
-            error.status === 403 ? refusedPage(deps.settings, words, error) : form(refusalOf(words, error))
+            error.status === 403 && error !== ssoRequired
+              ? refusedPage(deps.settings, words, error)
+              : form(refusalOf(words, error))
           )
       )
     )

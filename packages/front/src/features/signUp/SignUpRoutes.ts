@@ -14,7 +14,7 @@ import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
-import { type ApiError, type Detail, invalid } from "../../http/Errors.ts"
+import { type ApiError, type Detail, invalid, ssoRequired } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, type Request, type Route, route, token, withRateClass } from "../../http/Route.ts"
@@ -23,11 +23,14 @@ import { giveToken, tokenEntity } from "../auth/TokenRoutes.ts"
 import { blank, passwordProblem } from "../logIn/passwords/NewPassword.ts"
 import * as PasswordRules from "../logIn/passwords/PasswordRules.ts"
 import * as Passwords from "../logIn/passwords/Passwords.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import * as Cells from "./Cells.ts"
 import * as Addressee from "./invitations/Addressee.ts"
 import * as Joining from "./Joining.ts"
 
-export interface Needs extends Pick<Deps, "accounts" | "directory" | "registry" | "settings"> {
+export interface Needs
+  extends Pick<Deps, "accounts" | "directory" | "registry" | "settings">, Pick<Requirement.Needs, "ssoProvider">
+{
   /** Without it, only the mode applies: there are no invitations, blocks or confirmations. */
   readonly joining: Joining.Joining | undefined
   readonly ids: IdSource["Service"]
@@ -206,6 +209,7 @@ export const makeJoin = (deps: Needs, where: "here" | "site" = "here"): Create<J
   const { joining, registry } = deps
   return (request, input) =>
     Effect.gen(function*() {
+      if (input.password !== null && Requirement.providerOf(deps)) return yield* Effect.fail(ssoRequired)
       const terms = yield* check(deps, isReserved, request, input)
       const { email, password, username } = input
       const passwordHash = password === null
@@ -289,7 +293,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         },
         required: ["username", "email", "password", "agreement"],
         answer: AuthSchemas.Token,
-        errors: { 403: "Sign-up is closed to this person", 422: "`details` names what is wrong" }
+        errors: {
+          403: "Sign-up is closed to this person, or the server requires single sign-on",
+          422: "`details` names what is wrong"
+        }
       }
     )
   ]

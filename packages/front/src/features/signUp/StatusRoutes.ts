@@ -17,6 +17,7 @@ import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
+import * as Requirement from "../logIn/sso/Requirement.ts"
 import { enter, firstSteps } from "../logIn/WebLogInRoutes.ts"
 import type * as AddressChanges from "./AddressChanges.ts"
 import * as Cells from "./Cells.ts"
@@ -24,7 +25,7 @@ import * as InvitationLink from "./invitations/InvitationLink.ts"
 import * as StatusLink from "./StatusLink.ts"
 import * as StatusPages from "./StatusPages.ts"
 
-type Needs = AddressChanges.Needs & Pick<Cells.Needs, "oauth">
+type Needs = AddressChanges.Needs & Pick<Cells.Needs, "oauth"> & Requirement.Needs
 
 const readForm = Input.texts("email", "key")
 
@@ -80,7 +81,9 @@ const confirm = (deps: Needs): Step => (opened) =>
   Effect.gen(function*() {
     const { key, request, state, view } = opened
     const mayLogIn = view.hasWebApp && deps.settings.isBackendOnly !== true && (yield* isOwnSignUp(deps, opened)) &&
-      !(yield* deps.oauth.methods(state.id)).some(isSecondFactor)
+      !(yield* deps.oauth.methods(state.id)).some(isSecondFactor) &&
+      // An account without a link has signed up with a password, before single sign-on was required.
+      (yield* Requirement.useOf(deps, state.id)) !== "linking"
     const after = yield* Cells.withAddress(
       deps,
       state.unconfirmed!,

@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useOwnAccount } from "../../api/OwnAccount.ts"
 import { useMe } from "../../auth/Accounts.ts"
+import { useMethods } from "../../logIn/useMethods.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import { preferencesOf } from "../Texts.ts"
@@ -17,6 +18,8 @@ export const Password = (): ReactNode => {
     form.reset()
     say(passwords.changed)
   })
+  const use = useMethods().data?.password_use
+  if (use === "linking" || use === "nothing") return null
   return (
     <section className="setting">
       <h2>{passwords.title}</h2>

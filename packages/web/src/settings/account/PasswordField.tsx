@@ -14,7 +14,9 @@ interface PasswordFieldProps {
 export const PasswordField = ({ hint, isNew = false, label, name, problem }: PasswordFieldProps): ReactNode => {
   const id = useId()
   const { data } = useMethods()
-  if (!isNew && data?.has_password === false) return <WithoutPassword state={data} isRefused={problem !== undefined} />
+  if (!isNew && data !== undefined && (!data.has_password || data.password_use === "nothing")) {
+    return <WithoutPassword state={data} isRefused={problem !== undefined} />
+  }
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>

@@ -60,6 +60,33 @@ export const secondFactor = {
   admitsHint: "Sie bekommen auch bei geschlossener oder geprüfter Registrierung ein Konto. Sperren gelten weiter.",
   turnOff: "Ausschalten",
   offMeaning: "Wer weder Passwort noch Passkey hat, braucht dann einen Link, um ein Passwort zu wählen.",
+  requirement: {
+    passwords: "Passwörter",
+    title: "Single Sign-on verlangen",
+    hint: "Schaltet Anmeldung und Registrierung per Passwort ab. Du siehst vorher, wer ausgesperrt würde.",
+    linkOwn: "Verknüpfe zuerst dein eigenes Konto, damit du dich nicht aussperrst.",
+    meaning:
+      "Passwörter und Passkeys melden niemanden mehr an, und Apps können sich nicht mehr per Passwort anmelden oder registrieren. Wer angemeldet ist, bleibt es.",
+    wayBack: (command: string) =>
+      `Falls der Anbieter ausfällt, führe auf dem Server „${command}“ aus, um wieder hineinzukommen.`,
+    ends: "Single Sign-on wird dann nicht mehr verlangt, Passwörter funktionieren also wieder.",
+    onlyWith: (provider: string) => `Dieser Server verlangt die Anmeldung mit deinem Konto bei ${provider}.`,
+    passkeysHint: "Single Sign-on ist Pflicht, ein Passkey dient daher nur als zweiter Faktor.",
+    confirmFirst: "Dieser Server verlangt Single Sign-on. Bestätige zuerst, dass du es bist."
+  },
+  lockouts: {
+    mustLink: (count: number) =>
+      `Noch nicht verknüpft: ${count}. Passwort oder Passkey führen dann nur zum Verknüpfen. Wer kein Konto beim Anbieter hat, ist ausgesperrt.`,
+    lockedOut: (count: number) =>
+      `Ausgesperrt: ${count}. Sie haben weder Passwort noch Passkey und brauchen einen Link, um ein Passwort zu wählen.`,
+    nobody: "Niemand würde ausgesperrt.",
+    silent: (names: string) =>
+      `Keine Antwort von ${names}. Die Leute dort sind nicht mitgezählt, es können also mehr ausgesperrt werden.`,
+    otherIssuer:
+      "Verknüpfungen mit dem bisherigen Issuer funktionieren dann nicht mehr, und alle müssen ihr Konto neu verknüpfen.",
+    otherClient:
+      "Manche Anbieter, etwa Microsoft Entra ID, vergeben für jeden Client eine andere Identität. Die Verknüpfungen funktionieren dann nicht mehr, was sich hier nicht zählen lässt."
+  },
   reset: "Zweite Faktoren zurücksetzen",
   resetMeaning:
     "Das entfernt Passkeys, Authenticator-App und Wiederherstellungscodes und beendet alle Anmeldungen. Vergewissere dich, dass die Bitte wirklich von dieser Person kommt.",

@@ -61,6 +61,30 @@ export const secondFactor = {
   turnOff: "Turn off",
   offMeaning:
     "People without a password or passkey will need a link to choose a password before they can log in again.",
+  requirement: {
+    passwords: "Passwords",
+    title: "Require single sign-on",
+    hint: "Turns off login and sign-up by password. You first see who would be locked out.",
+    linkOwn: "Link your own account first, so that you don’t lock yourself out.",
+    meaning:
+      "Passwords and passkeys will no longer log anybody in, and apps can no longer log in or sign up with a password. People who are logged in stay logged in.",
+    wayBack: (command: string) => `If the provider fails, run “${command}” on the server to get back in.`,
+    ends: "Single sign-on will no longer be required, so passwords work again.",
+    onlyWith: (provider: string) => `This server requires you to log in with your ${provider} account.`,
+    passkeysHint: "Single sign-on is required, so a passkey works only as your second factor.",
+    confirmFirst: "This server requires single sign-on. First confirm that it’s you."
+  },
+  lockouts: {
+    mustLink: (count: number) =>
+      `Not linked yet: ${count}. Their password or passkey will only lead to linking. Those who have no account at the provider will be locked out.`,
+    lockedOut: (count: number) =>
+      `Locked out: ${count}. They have no password or passkey, and will need a link to choose a password.`,
+    nobody: "Nobody would be locked out.",
+    silent: (names: string) => `No answer from ${names}. The people there aren’t counted, so more may be locked out.`,
+    otherIssuer: "Links to the present issuer will stop working, and everybody must link their account again.",
+    otherClient:
+      "Some providers, such as Microsoft Entra ID, give people another identity for each client. Their links then stop working, which can’t be counted here."
+  },
   reset: "Reset second factors",
   resetMeaning:
     "This removes their passkeys, authenticator app and recovery codes, and logs them out everywhere. Make sure that it’s really them who asked.",

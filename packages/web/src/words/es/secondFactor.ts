@@ -61,6 +61,32 @@ export const secondFactor = {
   admitsHint: "Tendrán cuenta aunque el registro esté cerrado o requiera aprobación. Los bloqueos siguen vigentes.",
   turnOff: "Desactivar",
   offMeaning: "Quien no tenga contraseña ni llave de acceso necesitará un enlace para elegir una contraseña.",
+  requirement: {
+    passwords: "Contraseñas",
+    title: "Exigir el inicio de sesión único",
+    hint: "Desactiva el acceso y el registro con contraseña. Antes verás quién se quedaría sin acceso.",
+    linkOwn: "Vincula primero tu propia cuenta, para no quedarte sin acceso.",
+    meaning:
+      "Nadie podrá entrar con contraseña ni llave de acceso, y las apps no podrán entrar ni registrarse con contraseña. Las sesiones abiertas se mantienen.",
+    wayBack: (command: string) => `Si el proveedor falla, ejecuta «${command}» en el servidor para volver a entrar.`,
+    ends: "El inicio de sesión único dejará de exigirse, así que las contraseñas volverán a funcionar.",
+    onlyWith: (provider: string) => `Este servidor exige que entres con tu cuenta de ${provider}.`,
+    passkeysHint: "Se exige el inicio de sesión único, así que una llave de acceso solo sirve como segundo factor.",
+    confirmFirst: "Este servidor exige el inicio de sesión único. Confirma primero que eres tú."
+  },
+  lockouts: {
+    mustLink: (count: number) =>
+      `Aún sin vincular: ${count}. Su contraseña o llave de acceso solo servirá para vincular. Quien no tenga cuenta en el proveedor se quedará sin acceso.`,
+    lockedOut: (count: number) =>
+      `Sin acceso: ${count}. No tienen contraseña ni llave de acceso, y necesitarán un enlace para elegir una contraseña.`,
+    nobody: "Nadie se quedaría sin acceso.",
+    silent: (names: string) =>
+      `Sin respuesta de ${names}. Sus cuentas no se han contado, así que podría haber más personas sin acceso.`,
+    otherIssuer:
+      "Los vínculos con el emisor actual dejarán de funcionar, y todos tendrán que vincular su cuenta de nuevo.",
+    otherClient:
+      "Algunos proveedores, como Microsoft Entra ID, dan una identidad distinta para cada cliente. Los vínculos dejan entonces de funcionar, y eso no se puede contar aquí."
+  },
   reset: "Restablecer segundos factores",
   resetMeaning:
     "Esto quita sus llaves de acceso, su aplicación y sus códigos, y cierra todas sus sesiones. Asegúrate de que lo ha pedido esa persona.",

@@ -57,6 +57,27 @@ export const secondFactor = {
   admitsHint: "即使注册已关闭或需要审核，他们也能获得账号。屏蔽规则仍然有效。",
   turnOff: "关闭",
   offMeaning: "没有密码或通行密钥的人需要通过链接设置密码后才能再次登录。",
+  requirement: {
+    passwords: "密码",
+    title: "要求使用单点登录",
+    hint: "关闭密码登录和密码注册。你会先看到谁将无法登录。",
+    linkOwn: "请先关联你自己的账号，以免自己无法登录。",
+    meaning: "密码和通行密钥将无法再用于登录，应用也无法再用密码登录或注册。已登录的人保持登录。",
+    wayBack: (command: string) => `如果提供方出现故障，请在服务器上运行“${command}”以恢复登录。`,
+    ends: "将不再要求单点登录，密码会重新生效。",
+    onlyWith: (provider: string) => `本服务器要求你使用 ${provider} 账号登录。`,
+    passkeysHint: "已要求单点登录，因此通行密钥只能用于两步验证。",
+    confirmFirst: "本服务器要求使用单点登录。请先确认是你本人。"
+  },
+  lockouts: {
+    mustLink: (count: number) =>
+      `尚未关联：${count} 人。他们的密码或通行密钥只能用于关联。在提供方没有账号的人将无法登录。`,
+    lockedOut: (count: number) => `将无法登录：${count} 人。他们没有密码或通行密钥，需要通过链接设置密码。`,
+    nobody: "没有人会因此无法登录。",
+    silent: (names: string) => `${names} 没有响应。那里的人未被计入，因此可能有更多人无法登录。`,
+    otherIssuer: "与当前颁发者的关联将失效，所有人都需要重新关联账号。",
+    otherClient: "有些提供方（如 Microsoft Entra ID）为每个客户端分配不同的身份。此时关联会失效，而这里无法统计。"
+  },
   reset: "重置两步验证",
   resetMeaning: "这会移除其通行密钥、身份验证器应用和恢复码，并退出所有登录。请确认请求确实来自本人。",
   wasReset: "已重置两步验证",

@@ -7,6 +7,7 @@ import { type ApiError, type Detail, invalid } from "../../../http/Errors.ts"
 import type { Request } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
 import { remainingAccount } from "../../RouteSteps.ts"
+import * as Requirement from "../sso/Requirement.ts"
 import * as Steps from "../Steps.ts"
 import { logIn } from "./LogIn.ts"
 
@@ -15,16 +16,20 @@ export type Needs = Parameters<typeof logIn>[0]
 export const wrong: Detail = { error: "ERR_WRONG", description: "is wrong" }
 
 export const unconfirmed = invalid(
-  "This account has no password: confirm who you are at your provider first " +
+  "This account has no password, or single sign-on is required: confirm who you are at your provider first " +
     "(in the web app's settings, or with POST /log-in/sso/confirm), or choose one with the link on the log-in page",
   {
     password: [{ error: "ERR_UNCONFIRMED", description: "is replaced by a confirmation, which is missing" }]
   }
 )
 
+/** Whether a log-in at the provider takes the place of the account's password. */
+export const isByProvider = (deps: Needs, { id, passwordHash }: Credentials): Effect.Effect<boolean, StoreError> =>
+  passwordHash === null ? Effect.succeed(true) : Effect.map(Requirement.useOf(deps, id), (use) => use === "nothing")
+
 /**
  * Checks the person's password again, since somebody else may hold their device or token. Wrong ones count like those
- * of a log-in. An account without a password must have just logged in at its provider again. Returns the account's
+ * of a log-in. An account without a password that counts must have just logged in at its provider again. Returns the account's
  * credentials.
  */
 export const confirmAs = (
@@ -32,17 +37,19 @@ export const confirmAs = (
   request: Request,
   id: AccountId,
   holder: { readonly hash: string; readonly device: string },
-  password: string | undefined
+  password: string | undefined,
+  isForLinking = false
 ): Effect.Effect<Credentials, ApiError | StoreError> =>
   Effect.gen(function*() {
     const { username } = yield* remainingAccount(deps, id)
     const found = yield* deps.accounts.credentials(username)
-    if (found?.passwordHash === null) {
+    if (found !== undefined && (yield* isByProvider(deps, found))) {
       const confirmed = yield* Steps.findForToken(deps.oauth, "confirmed", holder.hash)
       return confirmed === undefined ? yield* Effect.fail(unconfirmed) : found
     }
     const account = yield* logIn(deps, {
       way: "confirmation",
+      isForLinking,
       address: request.address(),
       name: username,
       password: password ?? "",
@@ -59,8 +66,9 @@ export const confirm = (
   deps: Needs,
   request: Request,
   me: Account,
-  password: string | undefined
+  password: string | undefined,
+  isForLinking = false
 ): Effect.Effect<Credentials, ApiError | StoreError> => {
   const { tokenHash } = request.identity!
-  return confirmAs(deps, request, me.id, { hash: tokenHash, device: tokenHash }, password)
+  return confirmAs(deps, request, me.id, { hash: tokenHash, device: tokenHash }, password, isForLinking)
 }

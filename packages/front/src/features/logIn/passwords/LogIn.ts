@@ -11,18 +11,19 @@ import type { FairQueue } from "../../../admission/FairQueue.ts"
 import * as Proofs from "../../../admission/Proofs.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
-import { type ApiError, noAccess, oauthError } from "../../../http/Errors.ts"
+import { type ApiError, linkRequired, noAccess, oauthError, ssoRequired, withCode } from "../../../http/Errors.ts"
 import * as Secrets from "../../auth/Secrets.ts"
 import * as BackendOnly from "../../membersOnly/BackendOnly.ts"
 import type { Joining } from "../../signUp/Joining.ts"
 import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as SecondFactor from "../factors/SecondFactor.ts"
 import * as Places from "../Places.ts"
+import * as Requirement from "../sso/Requirement.ts"
 import type { LoginThrottle } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
-interface Needs extends Pick<Deps, "accounts"> {
-  readonly settings: Pick<Deps["settings"], "isBackendOnly" | "secretPrefix"> | undefined
+interface Needs extends Pick<Deps, "accounts">, Pick<Requirement.Needs, "ssoProvider"> {
+  readonly settings: Pick<Deps["settings"], "isBackendOnly" | "isCopy" | "outgoing" | "secretPrefix"> | undefined
   readonly joining: Joining | undefined
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
@@ -38,6 +39,8 @@ export interface Login extends Proofs.Provable {
    * account.
    */
   readonly way: "page" | "password grant" | "confirmation"
+  /** Whether the change to confirm is the link to the provider. */
+  readonly isForLinking?: boolean | undefined
   /** Where the request came from. */
   readonly address: string
   /** A username or an e-mail address. */
@@ -82,15 +85,30 @@ export const lockedOut = (status: number): ApiError =>
     `Your account is suspended or frozen. To see why, to appeal, or to take your data and leave, open ${statusPath} on this server.`
   )
 
+const noPasswordGrant = withCode(
+  oauthError(400, "unsupported_grant_type", "This server requires single sign-on. Use the authorization page."),
+  "sso_required"
+)
+
+/** Returns why a right password does not count. A page goes on with the next step, which ends in linking (Finish.ts). */
+const refusalBy = (use: Requirement.Use, login: Login, account: AccountId): ApiError | undefined => {
+  if (use === "everything") return undefined
+  if (use === "nothing") return ssoRequired
+  if (login.way === "page") return new SecondFactor.Missing(account, linkRequired.error)
+  return login.isForLinking === true ? undefined : linkRequired
+}
+
 /**
  * Returns the account. Undefined if the name or password is wrong, or the account is being deleted. A suspended or
  * frozen person gets no new token: their log-in on a page leads to their sanctions. Logs attempts with a name and a
- * password. Fails with `SecondFactor.Missing` if the password is not enough.
+ * password. Fails with `SecondFactor.Missing` if the password is not enough. While single sign-on is required, it
+ * returns an account only to confirm its link.
  */
 export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | undefined, ApiError | StoreError> =>
   Effect.gen(function*() {
     const { accounts, loginThrottle, loginHashes, oauth } = deps
     const { name, password } = login
+    if (login.way === "password grant" && Requirement.providerOf(deps)) return yield* Effect.fail(noPasswordGrant)
     if (name === "" || name.length > loginMax || password.length > passwordMax) return undefined
     const found = yield* accounts.credentials(name)
     if (deps.joining?.hasNoAccess(login.address) === true) {
@@ -138,6 +156,8 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     }
     // A page asks for the second factor in a request of its own, which counts for the address.
     if (isPage) yield* Proofs.ofAccount(login, found.id)
+    const refusal = refusalBy(yield* Requirement.useOf(deps, found.id), login, found.id)
+    if (refusal !== undefined) return yield* Effect.andThen(refuse("single sign-on is required"), Effect.fail(refusal))
     // Whoever confirms a change has a token, and gets no other.
     if (login.way !== "confirmation") {
       yield* Effect.tapError(

@@ -1,11 +1,13 @@
 /** Checks and hashes new passwords. */
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
-import { type ApiError, type Detail, invalid } from "../../../http/Errors.ts"
+import { type ApiError, type Detail, invalid, ssoRequired } from "../../../http/Errors.ts"
 import type { Request } from "../../../http/Route.ts"
+import * as Requirement from "../sso/Requirement.ts"
 import * as PasswordRules from "./PasswordRules.ts"
 import * as Passwords from "./Passwords.ts"
 
@@ -24,19 +26,24 @@ export const passwordProblem = (password: string, words: ReadonlyArray<string>):
   return problem && problems[problem]
 }
 
+type Needs = Parameters<typeof Requirement.useOf>[0] & Pick<Deps, "settings"> & { readonly signUpHashes: FairQueue }
+
 /**
  * Returns the hash of a new password for an existing account. Fails with 422 and the details of `field` if the password
- * is too weak.
+ * is too weak, and with 403 if the account must use single sign-on.
  */
 export const hashFor = (
-  { settings, signUpHashes }: Pick<Deps, "settings"> & { readonly signUpHashes: FairQueue },
+  deps: Needs,
   request: Request,
-  { email, username }: Pick<Credentials, "email" | "username">,
+  { email, id, username }: Pick<Credentials, "email" | "id" | "username">,
   password: string,
   field: string
-): Effect.Effect<string, ApiError> => {
-  const problem = passwordProblem(password, [...PasswordRules.wordsOf(settings), username, ...(email ?? "").split("@")])
-  return problem === undefined
-    ? signUpHashes(networkOf(request.address()), Passwords.hashPassword(password), request.isGone)
-    : Effect.fail(invalid(`The new password ${problem.description}`, { [field]: [problem] }))
-}
+): Effect.Effect<string, ApiError | StoreError> =>
+  Effect.gen(function*() {
+    if ((yield* Requirement.useOf(deps, id)) === "nothing") return yield* Effect.fail(ssoRequired)
+    const words = [...PasswordRules.wordsOf(deps.settings), username, ...(email ?? "").split("@")]
+    const problem = passwordProblem(password, words)
+    return yield* problem === undefined
+      ? deps.signUpHashes(networkOf(request.address()), Passwords.hashPassword(password), request.isGone)
+      : Effect.fail(invalid(`The new password ${problem.description}`, { [field]: [problem] }))
+  })

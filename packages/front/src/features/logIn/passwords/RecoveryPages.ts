@@ -6,6 +6,7 @@ import * as AuthorizePages from "../../auth/AuthorizePages.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
 import { html, type Markup, page } from "../../pages/Html.ts"
 import { type BrowserSession, csrfField, csrfToken } from "../BrowserSession.ts"
+import * as Requirement from "../sso/Requirement.ts"
 import * as OtherWaysIn from "./OtherWaysIn.ts"
 import * as PasswordRules from "./PasswordRules.ts"
 import * as ResetLink from "./ResetLink.ts"
@@ -33,13 +34,25 @@ const titled = (
     body: html`<h1>${title}</h1>${body}`
   })
 
+type Server = Requirement.Needs & { readonly settings: FrontSettings }
+
+/** Everybody sees it, so it does not tell whose account is linked. */
+const linkedGetNoMail = (server: Server, { requiredSignOn, steps }: Words): Markup | undefined => {
+  const provider = Requirement.providerOf(server)
+  return provider &&
+    html`<p class="note">${requiredSignOn.noNewPassword(provider.name)} ${
+      steps.askStaff(contactOf(server.settings))
+    }</p>`
+}
+
 /** Asks for a name. Without a mail server, it says who can help. */
 export const forgot = (
-  settings: FrontSettings,
+  server: Server,
   words: Words,
   browser: BrowserSession,
   options: Problem = {}
 ): Answer => {
+  const { settings } = server
   const contact = contactOf(settings)
   if (settings.mail === undefined) {
     return titled(
@@ -54,7 +67,7 @@ export const forgot = (
     settings,
     words,
     words.forgot,
-    html`<p>${words.forgotHint}</p>
+    html`${linkedGetNoMail(server, words)}<p>${words.forgotHint}</p>
 ${AuthorizePages.problemLine(options.problem)}
 <form method="post" action="${AuthorizePages.forgotPath}">${AuthorizePages.hidden(csrfField, csrfToken(browser))}
 <label for="name">${words.name}</label>
@@ -65,12 +78,12 @@ ${AuthorizePages.problemLine(options.problem)}
 }
 
 /** The answer for every name, so that it does not tell which accounts exist. */
-export const sent = (settings: FrontSettings, words: Words): Answer =>
+export const sent = (server: Server, words: Words): Answer =>
   titled(
-    settings,
+    server.settings,
     words,
     words.sent,
-    html`<p>${words.sentHint}</p>
+    html`<p>${words.sentHint}</p>${linkedGetNoMail(server, words)}
 <p>${words.nothingThere} <a href="${AuthorizePages.forgotPath}">${words.tryAnother}</a></p>`
   )
 

@@ -12,7 +12,7 @@ import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
-import { tooMany } from "../../../http/Errors.ts"
+import { ssoRequired, tooMany } from "../../../http/Errors.ts"
 import { wordsFor } from "../../../http/input/AcceptLanguage.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
@@ -27,6 +27,8 @@ import { explain } from "../../pages/Refusals.ts"
 import { anyAccount } from "../../RouteSteps.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as BrowserSession from "../BrowserSession.ts"
+import * as Requirement from "../sso/Requirement.ts"
+import * as StepPages from "../StepPages.ts"
 import { hashFor } from "./NewPassword.ts"
 import * as OtherWaysIn from "./OtherWaysIn.ts"
 import * as RecoveryPages from "./RecoveryPages.ts"
@@ -40,7 +42,7 @@ interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings"
   readonly oauth: OAuthStore["Service"]
   readonly rateLimits: RateLimits["Service"]
   readonly signUpHashes: FairQueue
-  readonly ssoProvider?: Watched<Provider | undefined>
+  readonly ssoProvider: Watched<Provider | undefined>
 }
 
 const windowSeconds = 3_600
@@ -78,7 +80,7 @@ const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
         (request) =>
           Effect.map(
             BrowserSession.read(deps, request),
-            (browser) => RecoveryPages.forgot(deps.settings, wordsFor(request), browser)
+            (browser) => RecoveryPages.forgot(deps, wordsFor(request), browser)
           )
       ),
       { summary: "The page for a forgotten password", answer: Output.page }
@@ -92,17 +94,17 @@ const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
             const browser = yield* BrowserSession.read(deps, request)
             const name = readForm(request.fields).username.trim()
             if (deps.settings.mail === undefined || name === "" || name.length > nameMax) {
-              return RecoveryPages.forgot(deps.settings, words, browser)
+              return RecoveryPages.forgot(deps, words, browser)
             }
             if (!BrowserSession.hasCsrfToken(browser, request)) {
-              return RecoveryPages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
+              return RecoveryPages.forgot(deps, words, browser, { status: 403, problem: words.outdated })
             }
             return yield* ask(request, name).pipe(
-              Effect.as(RecoveryPages.sent(deps.settings, words)),
+              Effect.as(RecoveryPages.sent(deps, words)),
               Effect.catchTag(
                 "ApiError",
                 (error) =>
-                  Effect.succeed(RecoveryPages.forgot(deps.settings, words, browser, {
+                  Effect.succeed(RecoveryPages.forgot(deps, words, browser, {
                     status: error.status,
                     headers: headersOf(error),
                     problem: words.tooManyMails
@@ -132,12 +134,15 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
   const waysOf = (account: AccountId) =>
     Effect.map(
       deps.oauth.methods(account),
-      (methods) => ({ methods, provider: deps.ssoProvider?.current(), contact: contactOf(deps.settings) })
+      (methods) => ({ methods, provider: deps.ssoProvider.current(), contact: contactOf(deps.settings) })
     )
   const show = Effect.fnUntraced(function*(request: Request) {
     const words = wordsFor(request)
     const row = yield* ownerOf(request)
     if (row === undefined) return RecoveryPages.expired(deps.settings, words)
+    if ((yield* Requirement.useOf(deps, row.id)) === "nothing") {
+      return StepPages.failed(deps.settings, words, ssoRequired)
+    }
     const ways = yield* waysOf(row.id)
     return RecoveryPages.reset(deps.settings, words, { key: keyOf(request), username: row.username, ways })
   })
@@ -150,6 +155,7 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
     const chosen = OtherWaysIn.chosenIn(request.fields, ways.methods)
     const password = readForm(request.fields).password
     const hash = yield* Effect.catchTag(hashFor(deps, request, found, password, "password"), "ApiError", Effect.succeed)
+    if (hash === ssoRequired) return StepPages.failed(deps.settings, words, ssoRequired)
     if (typeof hash !== "string") {
       return RecoveryPages.reset(deps.settings, words, {
         key: keyOf(request),

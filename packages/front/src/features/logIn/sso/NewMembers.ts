@@ -31,9 +31,10 @@ import type { Profile } from "./Profiles.ts"
 const readForm = Input.texts("username", "agreement")
 const readKey = Input.tokens("key")
 
-export type Needs = Finish.Needs & Parameters<typeof makeJoin>[0] & {
-  readonly ssoProvider: Watched<Provider | undefined>
-}
+export type Needs =
+  & { readonly ssoProvider: Watched<Provider | undefined> }
+  & Finish.Needs
+  & Parameters<typeof makeJoin>[0]
 
 type Identity = Pick<OpenId.Person, "issuer" | "subject">
 
@@ -166,7 +167,7 @@ const create = (deps: Needs): Take => {
     if (!(yield* Effect.tapError(link(deps, joined.id, data), () => remove))) {
       return yield* Effect.as(remove, StepPages.expired(deps.settings, words))
     }
-    return yield* Finish.logIn(deps, visit, { key, data: { to: afterSignUp(data.to) } }, joined.id, "single sign-on")
+    return yield* Finish.logIn(deps, visit, { key, data: { to: afterSignUp(data.to) } }, joined.id, Finish.byProvider)
   })
 }
 

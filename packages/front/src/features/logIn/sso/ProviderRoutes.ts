@@ -1,19 +1,22 @@
 /** Lets the owner choose the provider for single sign-on. No answer contains the client secret. */
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
-import { invalid } from "../../../http/Errors.ts"
+import { invalid, upgrading, withCode } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import type { Route } from "../../../http/Route.ts"
 import { forRole } from "../../moderation/AdminAccess.ts"
 import * as LogInSchemas from "../LogInSchemas.ts"
 import * as Issuers from "./Issuers.ts"
 import * as OpenId from "./OpenId.ts"
+import * as Requirement from "./Requirement.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly featureLevels: Pick<FeatureLevelStore["Service"], "allEverywhere">
   readonly oauth: OAuthStore["Service"]
   readonly openId: OpenId.OpenId
   readonly ssoProvider: Watched<Provider | undefined>
@@ -24,8 +27,11 @@ const decode = Input.decoder(Schema.Struct({
   issuer: Input.Text,
   client_id: Input.Text,
   client_secret: Schema.optionalKey(Input.Text),
-  admits_everybody: Schema.optionalKey(Input.Flag)
+  admits_everybody: Schema.optionalKey(Input.Flag),
+  ends_requirement: Schema.optionalKey(Input.Flag)
 }))
+
+const decodeRequired = Input.decoder(Schema.Struct({ required: Input.Flag }))
 
 const nameMax = 50
 const textMax = 1_000
@@ -39,7 +45,8 @@ const shown = ({ settings, ssoProvider }: Needs) =>
         name: provider.name,
         issuer: provider.issuer,
         client_id: provider.clientId,
-        admits_everybody: provider.admitsEverybody
+        admits_everybody: provider.admitsEverybody,
+        required: provider.isRequired
       }
     })
   })
@@ -51,7 +58,10 @@ const isIssuer = ({ settings }: Needs, text: string): boolean => {
     url.href === url.origin + url.pathname && !url.pathname.includes("/.well-known/")
 }
 
-const problemOf = (deps: Needs, { clientId, clientSecret, issuer, name }: Provider): string | undefined => {
+const problemOf = (
+  deps: Needs,
+  { clientId, clientSecret, issuer, name }: Omit<Provider, "isRequired">
+): string | undefined => {
   const fields = [
     ["name", name, nameMax],
     ["issuer", issuer, textMax],
@@ -63,6 +73,11 @@ const problemOf = (deps: Needs, { clientId, clientSecret, issuer, name }: Provid
   return isIssuer(deps, issuer) ? undefined : "issuer must be an https address, without a query and /.well-known/"
 }
 
+const wouldEnd = withCode(
+  invalid("Single sign-on is required, and another issuer or client would end that: send ends_requirement=true"),
+  "sso_required"
+)
+
 const save = (deps: Needs): Route =>
   forRole("owner")(deps, "PUT", "sso", "admin:write", {
     summary: "Turn single sign-on on, or change its OpenID provider. The provider must answer",
@@ -72,7 +87,8 @@ const save = (deps: Needs): Route =>
       issuer: "Its issuer, such as `https://id.example.org`",
       client_id: "The id of this server there",
       client_secret: "The secret of this server there. It can be left out while `issuer` and `client_id` stay the same",
-      admits_everybody: "Whether its people get an account whatever the sign-up mode is. Blocks still apply"
+      admits_everybody: "Whether its people get an account whatever the sign-up mode is. Blocks still apply",
+      ends_requirement: "Another `issuer` or `client_id` allows passwords again. If they are off, send true to agree"
     },
     answer: LogInSchemas.SingleSignOn
   }, (request, me) =>
@@ -91,8 +107,43 @@ const save = (deps: Needs): Route =>
       }
       const problem = problemOf(deps, provider)
       if (problem !== undefined) return yield* Effect.fail(invalid(`Validation failed: ${problem}`))
-      const exact = yield* Effect.mapError(deps.openId.discover(provider), (reason) => invalid(reason))
+      const exact = yield* Effect.mapError(
+        deps.openId.discover({ ...provider, isRequired: false }),
+        (reason) => invalid(reason)
+      )
+      const isOther = before?.issuer !== exact || before.clientId !== clientId
+      if (before?.isRequired === true && isOther && input.ends_requirement !== true) return yield* Effect.fail(wouldEnd)
       yield* deps.oauth.setProvider({ ...provider, issuer: exact }, { by: me.id, reason: "" })
+      return yield* shown(deps)
+    }))
+
+const notLinked = withCode(invalid("Link your own account before you require single sign-on"), "link_required")
+
+/** Allowing passwords needs nothing of the provider, which may be the reason for it. */
+const setRequired = (deps: Needs): Route =>
+  forRole("owner")(deps, "PATCH", "sso", "admin:write", {
+    summary: "Require single sign-on, or allow passwords again. Nobody is logged out",
+    input: decodeRequired,
+    fields: { required: "Whether log-in and sign-up by password are turned off" },
+    answer: LogInSchemas.SingleSignOn,
+    errors: {
+      422: "There is no provider, it does not answer, or my own account is not linked to it",
+      503: "The server's upgrade is not finished"
+    }
+  }, (request, me) =>
+    Effect.gen(function*() {
+      const audit = { by: me.id, reason: "" }
+      if (!(yield* decodeRequired(request.fields)).required) {
+        return yield* Effect.andThen(deps.oauth.allowPasswords(audit), shown(deps))
+      }
+      const provider = yield* deps.oauth.provider
+      if (provider === undefined) return yield* Effect.fail(invalid("Set up a provider before you require it"))
+      if (!(yield* deps.featureLevels.allEverywhere("requiredSignOn"))) return yield* Effect.fail(upgrading)
+      if (!Requirement.isLinked(yield* deps.oauth.methodNames(me.id), provider.issuer)) {
+        return yield* Effect.fail(notLinked)
+      }
+      yield* Effect.mapError(deps.openId.discover(provider), (reason) => invalid(reason))
+      yield* deps.oauth.requireProvider(provider.issuer, audit)
       return yield* shown(deps)
     }))
 
@@ -106,8 +157,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     () => shown(deps)
   ),
   save(deps),
+  setRequired(deps),
   forRole("owner")(deps, "DELETE", "sso", "admin:write", {
-    summary: "Turn single sign-on off. Accounts without a password or a passkey then need a link to choose a password",
+    summary:
+      "Turn single sign-on off, and allow passwords. Accounts without one or a passkey need a link to choose one",
     answer: LogInSchemas.SingleSignOn
   }, (_, me) => Effect.andThen(deps.oauth.setProvider(undefined, { by: me.id, reason: "" }), shown(deps)))
 ]

@@ -20,17 +20,19 @@ import * as StepPages from "../StepPages.ts"
 import * as Steps from "../Steps.ts"
 import * as NewMembers from "./NewMembers.ts"
 import * as OpenId from "./OpenId.ts"
+import * as Requirement from "./Requirement.ts"
 
 const readPassword = Input.texts("password")
 const readRefusal = Input.texts("error", "error_description")
 const readInvitation = Input.texts("invite_code")
 const readKey = Input.tokens("state")
+const readLinkingKey = Input.tokens("key")
 
-type Needs = Confirmation.Needs & MethodChanges.Needs & NewMembers.Needs & { readonly openId: OpenId.OpenId }
+type Needs = NewMembers.Needs & Confirmation.Needs & MethodChanges.Needs & { readonly openId: OpenId.OpenId }
 
 type AtProvider = Steps.Step<"provider">
 
-const way = "single sign-on"
+const way = Finish.byProvider
 
 const providerFailed = new ApiError({
   status: 502,
@@ -54,13 +56,19 @@ const explained = (
   })
 
 /** Linking and confirming begin on the page to which they return. */
-const startOf = ({ purpose, to }: Pick<AtProvider["data"], "purpose" | "to">, inviteCode = ""): string =>
-  purpose === "log in" ? Paths.ssoStart(to, inviteCode) : to
+const startOf = (
+  { linkingKey, purpose, to }: Pick<AtProvider["data"], "linkingKey" | "purpose" | "to">,
+  inviteCode = ""
+): string => {
+  if (linkingKey !== undefined) return Paths.withQuery(Paths.ssoLinking, { key: linkingKey })
+  return purpose === "log in" ? Paths.ssoStart(to, inviteCode) : to
+}
 
 /** `hash` is that of the token or the browser for which the account is linked or confirmed. */
 interface Member {
   readonly account: AccountId
   readonly hash: string
+  readonly linkingKey?: string
 }
 
 /** Returns the address of the provider's page. */
@@ -83,6 +91,7 @@ const begin = (
       verifier: Secrets.mint(),
       nonce: Secrets.mint(),
       tokenHash: member?.hash ?? "",
+      ...member?.linkingKey === undefined ? {} : { linkingKey: member.linkingKey },
       invitation: String(invitation?.id ?? "")
     }
     const state = yield* Steps.save(deps, Steps.make("provider", browser, member?.account ?? null, data))
@@ -111,6 +120,12 @@ const link = (deps: Needs, request: Request, account: AccountId, person: OpenId.
     yield* MethodChanges.announce(deps, request, account, "added sso")
     return true
   })
+
+/** Undefined also if the account was linked meanwhile: its password must not replace that identity. */
+const findLinking = Effect.fnUntraced(function*(deps: Needs, { browser }: Finish.Visit, key: string | undefined) {
+  const step = yield* Steps.find(deps, "linking", browser, key)
+  return step !== undefined && (yield* Requirement.useOf(deps, step.account!)) === "linking" ? step : undefined
+})
 
 /** With these errors nothing is broken: the person has cancelled, or may not use this server. */
 const declined = new Set(["access_denied", "consent_required", "interaction_required", "login_required"])
@@ -145,6 +160,13 @@ const finish = (
       const isLinked = yield* link(deps, request, account, person)
       return isLinked ? goTo(to) : stop(409, texts.linkedToOther, texts.useOtherIdentity)
     }
+    if (purpose === "link and log in") {
+      const linking = yield* findLinking(deps, visit, step.data.linkingKey)
+      if (linking === undefined) return StepPages.expired(deps.settings, words)
+      if (!(yield* link(deps, request, account, person))) return stop(409, texts.linkedToOther, texts.useOtherIdentity)
+      yield* Proofs.ofAccount(request, account, Finish.roundTrip)
+      return yield* Finish.logIn(deps, visit, linking, account, way)
+    }
     if ((yield* deps.oauth.methodOwner(OpenId.handleOf(person))) !== account) {
       return stop(403, texts.notYours, texts.useOtherIdentity)
     }
@@ -168,7 +190,7 @@ const comeBack = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
 const fromPage = (
   deps: Needs,
   visit: Finish.Visit,
-  purpose: "confirm" | "log in",
+  purpose: Exclude<AtProvider["data"]["purpose"], "link">,
   member?: Member
 ): Finish.Answering => {
   const { browser, request, words } = visit
@@ -179,10 +201,20 @@ const fromPage = (
   return explained(
     deps,
     visit,
-    startOf({ purpose, to: Finish.destinationOf(request) }, readInvitation(request.fields).invite_code),
+    startOf({ ...member, purpose, to: Finish.destinationOf(request) }, readInvitation(request.fields).invite_code),
     leave
   )
 }
+
+const linkBrowser = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
+  Effect.flatMap(findLinking(deps, visit, readLinkingKey(visit.request.fields).key), (step) =>
+    step === undefined
+      ? Effect.succeed(Finish.withoutStep(deps, visit))
+      : fromPage(deps, visit, "link and log in", {
+        account: step.account!,
+        hash: Steps.holderOf(visit.browser),
+        linkingKey: step.key
+      }))
 
 /** Suspended and frozen people get no token, so their browser is confirmed. */
 const confirmBrowser = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
@@ -199,7 +231,7 @@ const fromApp = (deps: Needs, purpose: "confirm" | "link", summary: string): Rou
       personal("POST", `${Paths.sso}/${purpose}`, "write", (request, me) =>
         Effect.gen(function*() {
           if (purpose === "link") {
-            yield* Confirmation.confirm(deps, request, me, readPassword(request.fields).password)
+            yield* Confirmation.confirm(deps, request, me, readPassword(request.fields).password, true)
             yield* MethodChanges.count(deps, me.id)
           }
           const browser = yield* BrowserSession.read(deps, request)
@@ -237,6 +269,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(Finish.pageRoute(deps, "GET", Paths.ssoConfirm, (visit) => confirmBrowser(deps, visit)), {
     summary: "Leads somebody who is locked out to the provider, to confirm who they are",
     input: Finish.readDestination,
+    answer: Output.page
+  }),
+  documented(Finish.pageRoute(deps, "GET", Paths.ssoLinking, (visit) => linkBrowser(deps, visit)), {
+    summary: "Leads somebody who must link their account to the provider, after their password",
+    input: readLinkingKey,
     answer: Output.page
   }),
   documented(Finish.pageRoute(deps, "GET", Paths.ssoCallback, (visit) => comeBack(deps, visit)), {

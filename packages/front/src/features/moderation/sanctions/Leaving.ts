@@ -15,6 +15,7 @@ import { problemOf } from "../../auth/AuthorizeRoutes.ts"
 import type { BrowserSession } from "../../logIn/BrowserSession.ts"
 import * as Confirmation from "../../logIn/passwords/Confirmation.ts"
 import * as Paths from "../../logIn/Paths.ts"
+import * as Requirement from "../../logIn/sso/Requirement.ts"
 import * as Steps from "../../logIn/Steps.ts"
 import { html, type Markup } from "../../pages/Html.ts"
 
@@ -28,14 +29,14 @@ const proofPart = (deps: Needs, words: Words, browser: BrowserSession, username:
     const texts = words.leaving
     const button = html`<button name="step" value="delete">${texts.confirm}</button>`
     const found = yield* deps.accounts.credentials(username)
-    if (found === undefined || found.passwordHash !== null) {
+    if (found === undefined || !(yield* Confirmation.isByProvider(deps, found))) {
       return html`<label for="password">${words.password}</label>
 <input id="password" name="password" type="password" autocomplete="current-password" dir="ltr" required>${button}`
     }
     if (yield* Steps.findForToken(deps.oauth, "confirmed", Steps.holderOf(browser))) return button
     const provider = deps.ssoProvider.current()
     const methods = yield* deps.oauth.methods(found.id)
-    return provider !== undefined && methods.some(({ kind, name }) => kind === "sso" && name === provider.issuer)
+    return provider !== undefined && Requirement.isLinked(methods, provider.issuer)
       ? html`<p>${texts.unconfirmed}</p><p><a class="way" href="${
         Paths.withQuery(Paths.ssoConfirm, { to: statusPath })
       }">${texts.confirmWith(provider.name)}</a></p>`

@@ -29,6 +29,9 @@ export const refusals: Words["refusals"] = {
     role_required: "Deine Rolle erlaubt das nicht.",
     second_factor_required: "Füge zuerst einen Passkey oder eine Authenticator-App hinzu.",
     password_required: "Lege zuerst ein Passwort fest.",
+    sso_required: "Das geht nicht, solange dieser Server Single Sign-on verlangt.",
+    link_required:
+      "Verknüpfe dein Konto zuerst mit Single Sign-on, in den Einstellungen unter „Zwei Faktoren und Passkeys“.",
     email_required: "Das Konto braucht zuerst eine E-Mail-Adresse.",
     step_expired: "Das hat zu lange gedauert. Fang noch einmal an.",
     last_owner: "Es muss einen Inhaber geben. Ernenne zuerst einen anderen.",

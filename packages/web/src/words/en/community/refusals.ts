@@ -34,6 +34,8 @@ export const refusals = {
     role_required: "Your role doesn’t allow that.",
     second_factor_required: "Add a passkey or an authenticator app first.",
     password_required: "Choose a password first.",
+    sso_required: "That isn’t possible while this server requires single sign-on.",
+    link_required: "First link your account to single sign-on, under “Two-factor and passkeys” in your settings.",
     email_required: "The account needs an email address first.",
     step_expired: "That took too long. Start again.",
     last_owner: "There must be an owner. Appoint another one first.",

@@ -29,6 +29,9 @@ export const refusals: Words["refusals"] = {
     role_required: "Tu rol no lo permite.",
     second_factor_required: "Añade antes una llave de acceso o una app de autenticación.",
     password_required: "Elige antes una contraseña.",
+    sso_required: "Eso no es posible mientras este servidor exija el inicio de sesión único.",
+    link_required:
+      "Vincula primero tu cuenta al inicio de sesión único, en «Dos factores y llaves de acceso» de tus ajustes.",
     email_required: "La cuenta necesita antes una dirección de correo.",
     step_expired: "Ha pasado demasiado tiempo. Empieza de nuevo.",
     last_owner: "Tiene que haber un propietario. Nombra antes a otro.",

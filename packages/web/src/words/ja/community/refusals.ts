@@ -29,6 +29,8 @@ export const refusals: Words["refusals"] = {
     role_required: "あなたの役割ではこの操作はできません。",
     second_factor_required: "先にパスキーか認証アプリを追加してください。",
     password_required: "先にパスワードを設定してください。",
+    sso_required: "このサーバーでシングルサインオンが必須の間は、この操作はできません。",
+    link_required: "先に設定の「2段階認証とパスキー」でシングルサインオンを連携してください。",
     email_required: "先にメールアドレスの登録が必要です。",
     step_expired: "時間切れです。最初からやり直してください。",
     last_owner: "オーナーが必要です。先に別のオーナーを任命してください。",

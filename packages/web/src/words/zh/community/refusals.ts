@@ -29,6 +29,8 @@ export const refusals: Words["refusals"] = {
     role_required: "你的角色无权执行此操作。",
     second_factor_required: "请先添加通行密钥或验证器应用。",
     password_required: "请先设置密码。",
+    sso_required: "本服务器要求单点登录期间，无法进行此操作。",
+    link_required: "请先在设置的“两步验证与通行密钥”中关联单点登录。",
     email_required: "该账号需要先添加邮箱。",
     step_expired: "已超时，请重新开始。",
     last_owner: "必须有人负责，请先任命另一位站长或群主。",
