@@ -2,6 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import * as Groups from "@rookery/domain/groups/Groups"
 import * as Limits from "@rookery/domain/Limits"
+import { kinds } from "@rookery/domain/notifications/Notification"
 import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -67,6 +68,79 @@ it.live("unread notifications leave out what filters, blocks and groups hide", (
       yield* act(ann, `v1/accounts/${cat.id}/mute`)
       const [likes] = (yield* get("v2/notifications")).notification_groups
       assert.deepStrictEqual([likes.notifications_count, likes.sample_account_ids], [1, [bob.id]])
+    })
+  ))
+
+it.live("the staff's bell and queues count what their lists show, whoever is suspended or gone", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const { act, ann, bob, cat, mona } = yield* setUp(client)
+      const sql = yield* SqlClient.SqlClient
+      const get = (path: string) => client.ok("GET", `/api/${path}`, { token: mona.token })
+      const every = kinds.map((kind) => `types[]=${kind}`).join("&")
+      /** Returns the types on the bell, and the lengths of the queues. Apps cannot show a group without its accounts. */
+      const waiting = Effect.gen(function*() {
+        yield* readLog(client)
+        const single = yield* get(`v1/notifications?${every}`)
+        assert.deepStrictEqual(yield* get(`v1/notifications/unread_count?${every}`), { count: single.length })
+        for (const expand of ["full", "partial_avatars"]) {
+          const page = yield* get(`v2/notifications?${every}&expand_accounts=${expand}`)
+          const groups = page.notification_groups
+          assert.deepStrictEqual(yield* get(`v2/notifications/unread_count?${every}`), { count: groups.length })
+          assert.sameMembers(
+            [...page.accounts, ...page.partial_accounts ?? []].map(({ id }) => id),
+            [...new Set(single.map(({ account }) => account.id))]
+          )
+          assert.strictEqual(groups.reduce((sum, group) => sum + group.notifications_count, 0), single.length)
+        }
+        const lists = ["reports", "appeals", "accounts/search?status=pending"]
+        const lengths = yield* Effect.forEach(lists, (list) => Effect.map(get(`x/admin/${list}`), (all) => all.length))
+        const { appeals, applications, reports } = yield* get("x/admin/overview")
+        assert.deepStrictEqual([reports, appeals, applications], lengths)
+        assert.strictEqual((yield* get("x/admin/reports/count")).count, reports)
+        return [single.map(({ type }) => type), lengths]
+      })
+      const newcomer = yield* client.signUp("newcomer")
+      for (const { id } of [cat, mona]) yield* act(ann, "v1/reports", { account_id: id })
+      for (const one of [ann, bob, newcomer]) yield* mona.suspend(one)
+      const [sanction] = yield* get(`x/admin/accounts/${bob.id}/sanctions`)
+      yield* act(bob, `x/sanctions/${sanction.id}/appeal`, { text: "Please" })
+      const expected = [["admin.appeal", "admin.report", "admin.sign_up"], [1, 1, 0]]
+      assert.deepStrictEqual(yield* waiting, expected)
+
+      // Rows of another datacenter can arrive before their account.
+      yield* sql`
+        WITH early AS (INSERT INTO sanctions (account, kind) VALUES (7, 'none') RETURNING id)
+        INSERT INTO appeals (sanction, text) SELECT id, 'Early' FROM early`
+      yield* sql`INSERT INTO sign_ups (account, approved, confirmed, username) VALUES (8, false, true, 'early')`
+      assert.deepStrictEqual(yield* waiting, expected)
+    })
+  ))
+
+it.live("a group of notifications names none that the list hides", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const { act, ann, bob, cat, get, mona } = yield* setUp(client)
+      const own = yield* client.post(ann, "mine")
+      const like = (fan: Someone) => act(fan, `v1/statuses/${own.id}/favourite`)
+      yield* like(bob)
+      const [{ group_key, id }] = yield* get("v1/notifications")
+      const showsOnlyBob = Effect.forEach(
+        ["", `?account_id=${bob.id}`, `/${group_key}`],
+        (rest) =>
+          Effect.map(get(`v2/notifications${rest}`), ({ notification_groups: [group] }) =>
+            assert.deepInclude(group, {
+              most_recent_notification_id: Number(id),
+              notifications_count: 1,
+              sample_account_ids: [bob.id]
+            }, rest))
+      )
+      yield* like(cat)
+      yield* mona.suspend(cat)
+      yield* showsOnlyBob
+      yield* act(ann, `v1/statuses/${own.id}/mute`)
+      yield* like(mona)
+      yield* showsOnlyBob
     })
   ))
 

@@ -15,6 +15,7 @@ import {
   notificationOf,
   objectOf,
   ownerOf,
+  postAllowedForOwner,
   senderAllowedForOwner,
   type StoredNotification,
   subjectOf,
@@ -101,8 +102,8 @@ const checkedCount = `CASE WHEN count(*) = ${allowedMax} THEN max(position) ELSE
 /**
  * Describes the group of each row in `group_heads (id, key, kind, object, from_account, created_at)`, which must be visible.
  * The samples and the count leave out people whom the owner blocked or muted, and those whom their policy filtered,
- * unless `includeFiltered`. The page begins at the id `from`. `andShown` is from `withoutHiddenReplies`. The statement must
- * have `ownerOf`.
+ * unless `includeFiltered`. The page begins at the id `from`. `andShown` has the further conditions for a notification `n` of
+ * the group. The statement must have `ownerOf`.
  */
 const described = (
   sql: SqlClient.SqlClient,
@@ -121,19 +122,22 @@ const described = (
     FROM group_heads
     CROSS JOIN LATERAL (${Ranges.count(sql, owner, inGroup, exactMax + 1)}) whole
     CROSS JOIN LATERAL (
-      SELECT coalesce(max(first_id), group_heads.id) AS "newestId", (${
+      SELECT coalesce(max(id), group_heads.id) AS "newestId", (${
         sql.literal(checkedCount)
       } - count(*))::int AS hidden, coalesce(
         (array_agg(from_account ORDER BY id DESC))${sql.literal(sampled)}, ARRAY[group_heads.from_account]) AS sample
       FROM (
-        SELECT n.id, n.from_account, n.position, n.first_id FROM (
-          SELECT *, row_number() OVER so_far AS position, first_value(id) OVER so_far AS first_id
-          FROM ${Ranges.read(sql, owner, withOthers, { limit: exactMax })} n WINDOW so_far AS (ROWS UNBOUNDED PRECEDING)
+        SELECT n.id, n.from_account, n.position FROM (
+          SELECT *, row_number() OVER (ROWS UNBOUNDED PRECEDING) AS position
+          FROM ${Ranges.read(sql, owner, withOthers, { limit: exactMax })} n
         ) n WHERE n.id = group_heads.id OR ${sql.literal(senderAllowedForOwner)} ${andShown} LIMIT ${inline(allowedMax)}
       ) allowed
     ) newest
     ORDER BY group_heads.id DESC`
 }
+
+/** A head is the newest visible notification of its group. Newer ones are hidden, for example by a muted thread. */
+const andOlder = "AND n.id < group_heads.id"
 
 const ownerIn = ({ account, filter }: PageSearch.Search): Ranges.Owner => ({
   account,
@@ -207,7 +211,9 @@ export const groups = (sql: SqlClient.SqlClient, sizeOf: SizeOf, search: PageSea
     ? bound
     : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM group_heads)`
   const owner = ownerIn(search)
-  const select = described(sql, owner, lowest, PageSearch.withoutHiddenReplies(sql, search))
+  // With a filter for one sender, the head is only the newest notification from that sender.
+  const andAllowed = sql.literal(search.filter.from === undefined ? andOlder : `AND ${postAllowedForOwner}`)
+  const select = described(sql, owner, lowest, sql`${andAllowed} ${PageSearch.withoutHiddenReplies(sql, search)}`)
   return Effect.flatMap(find<GroupRow>(sql, search, select), withSizes(sizeOf, owner))
 }
 
@@ -252,7 +258,7 @@ export const group = (sql: SqlClient.SqlClient, sizeOf: SizeOf, account: Account
   const rows = sql<GroupRow>`
     WITH ${ownerOf(sql, account)}, group_heads AS MATERIALIZED (
       SELECT *, ${groupKey}::text AS key FROM (${newestWith(sql, account, groupKey, 1)}) n
-    ) ${described(sql, owner, sql`0`, withoutHiddenIn(sql, account, groupKey))}`
+    ) ${described(sql, owner, sql`0`, sql`${sql.literal(andOlder)} ${withoutHiddenIn(sql, account, groupKey)}`)}`
   return Effect.map(Effect.flatMap(rows, withSizes(sizeOf, owner)), ([one]) => one)
 }
 

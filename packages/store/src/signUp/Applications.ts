@@ -20,6 +20,10 @@ export interface Application {
 
 const staffMailsMax = 100
 
+/** Condition for `sign_ups u`: the staff has yet to decide about it. */
+export const isUndecided =
+  "u.pending AND NOT u.approved AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account)"
+
 /** SQL for what the account with this id waits for (`WaitsFor`), or null. */
 export const waitsForSql = (id: string): string =>
   `(SELECT CASE WHEN confirmed THEN 'approval' ELSE 'confirmation' END FROM sign_ups WHERE account = ${id} AND pending)`
@@ -30,10 +34,7 @@ export const make = (sql: SqlClient.SqlClient) => operations("SignUpStore", {
     Effect.map(
       sql<Application>`
         SELECT account AS id, username, email, confirmed, reason, host(ip) AS ip, created_at AS "createdAt"
-        FROM sign_ups u WHERE pending AND NOT approved
-          AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account) AND ${
-            pageBy(sql, "u.account", query)
-          }`,
+        FROM sign_ups u WHERE ${sql.literal(isUndecided)} AND ${pageBy(sql, "u.account", query)}`,
       (rows) => newestFirst(query, rows)
     ),
   /** A rejection deletes the account. Returns false if the account does not wait for such a decision. */

@@ -21,10 +21,11 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
 }
 
 /**
- * Without `supportedTypes`, the server leaves out the kinds that Mastodon lacks. Replies are grouped only among all
- * notifications: under "Mentions", each one can be read.
+ * Without `types`, the server leaves out the kinds that Mastodon lacks. With `supportedTypes` instead, a newer server
+ * would count kinds that this app cannot list. Replies are grouped only among all notifications: under "Mentions", each
+ * one can be read.
  */
-const everyKind = { supportedTypes: kinds, groupedTypes: [...groupable, "reply"] }
+const everyKind = { types: kinds, groupedTypes: [...groupable, "reply"] }
 
 /** Reads a page of groups, and keeps their posts, and those that they answer, where likes and edits find them. */
 export const readGroups = async (

@@ -1,6 +1,5 @@
 /** Grouped notifications, as newer clients show them. */
 import type { FilterContext } from "@rookery/domain/filters/Filters"
-import type { AccountId } from "@rookery/domain/ids/Ids"
 import { groupable, type NotificationKind, parentOfReplyGroup } from "@rookery/domain/notifications/Notification"
 import type { NotificationGroup, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
@@ -85,25 +84,38 @@ const partial = (
   { acct, avatar, avatar_static, bot, id, locked, url }: ReturnType<typeof AccountJson.entity>
 ) => ({ acct, avatar, avatar_static, bot, id, locked, url })
 
+interface VisibleGroup extends NotificationGroup {
+  /** The accounts of `sample`, at least one. */
+  readonly senders: ReadonlyArray<RenderedAccount>
+  /** What its subject adds, such as the `report`. */
+  readonly fields: object
+}
+
 /** Groups that the viewer may see, with the JSON of their posts. */
 interface VisibleGroups {
-  readonly groups: ReadonlyArray<NotificationGroup>
+  readonly groups: ReadonlyArray<VisibleGroup>
   readonly statuses: ReadonlyMap<bigint, JsonText.Bytes<Status>>
 }
 
-const visible = (
+const visible = Effect.fnUntraced(function*(
   deps: Needs,
   me: Account,
-  groups: ReadonlyArray<NotificationGroup>,
+  found: ReadonlyArray<NotificationGroup>,
   filterContext?: FilterContext | null
-): Effect.Effect<VisibleGroups, StoreError> =>
-  Effect.map(
-    Notifications.statuses(deps, me, groups.flatMap((group) => group.object ?? []), filterContext),
-    (statuses) => ({
-      groups: groups.filter((group) => group.object === null || statuses.has(group.object)),
-      statuses
-    })
-  )
+): Effect.fn.Return<VisibleGroups, StoreError> {
+  const statuses = yield* Notifications.statuses(deps, me, found.flatMap((group) => group.object ?? []), filterContext)
+  const people = yield* deps.hydration.accountsByIds([...new Set(found.flatMap(({ sample }) => sample))])
+  const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, found)
+  const groups = found.flatMap((group): ReadonlyArray<VisibleGroup> => {
+    const senders = group.sample.map((id) => people.get(id))
+      .filter((from) => Notifications.isAllowed(group, from, statuses))
+    const fields = fieldsOf(group)
+    return senders.length === 0 || fields === undefined
+      ? []
+      : [{ ...group, sample: senders.map(({ row }) => row.id), senders, fields }]
+  })
+  return { groups, statuses }
+})
 
 /** Maximum number of extra reads to fill one page. */
 const refillsMax = 16
@@ -149,33 +161,26 @@ const readPage = (
 /** Renders groups, and lists each of their accounts and posts once. */
 const results = (
   deps: Needs,
-  { groups: shown, statuses }: VisibleGroups,
+  { groups, statuses }: VisibleGroups,
   options: { readonly withPage: boolean; readonly partial: boolean; readonly fallbackOf?: OwnKinds.FallbackOf }
-) =>
-  Effect.gen(function*() {
-    const full = new Set(shown.flatMap((group) => options.partial ? group.sample.slice(0, 1) : group.sample))
-    const rest = new Set(shown.flatMap((group) => group.sample).filter((id) => !full.has(id)))
-    const people = yield* deps.hydration.accountsByIds([...full, ...rest])
-    const listed = (ids: Iterable<AccountId>) =>
-      [...ids].flatMap((id) => people.get(id) ?? []).filter(({ row }) => row.disabledAt === null)
-    const entityOf = ({ row }: RenderedAccount) => AccountJson.entity(row, deps.settings)
-    const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, shown)
-    const body = {
-      ...(options.partial ? { partial_accounts: listed(rest).map(entityOf).map(partial) } : {}),
-      notification_groups: shown.flatMap((group) => {
-        const fields = fieldsOf(group)
-        if (fields === undefined) return []
-        const [sender] = listed(group.sample.slice(0, 1))
-        const fallback = sender &&
-          options.fallbackOf?.(group.kind, () => ({ ...fields, type: group.kind, account: entityOf(sender) }))
-        return [{ ...entity(group, options.withPage), ...fields, ...fallback }]
-      })
-    }
-    return JsonText.object(body, {
-      accounts: jsonOfAll(listed(full)),
-      statuses: JsonText.list([...statuses.values()])
+) => {
+  const people = new Map(groups.flatMap(({ senders }) => senders.map((one) => [one.row.id, one] as const)))
+  const full = new Set(groups.flatMap(({ sample }) => options.partial ? sample.slice(0, 1) : sample))
+  const rest = [...people.values()].filter(({ row }) => !full.has(row.id))
+  const entityOf = ({ row }: RenderedAccount) => AccountJson.entity(row, deps.settings)
+  const body = {
+    ...(options.partial ? { partial_accounts: rest.map(entityOf).map(partial) } : {}),
+    notification_groups: groups.map((group) => {
+      const { fields, kind, senders } = group
+      const fallback = options.fallbackOf?.(kind, () => ({ ...fields, type: kind, account: entityOf(senders[0]!) }))
+      return { ...entity(group, options.withPage), ...fields, ...fallback }
     })
+  }
+  return JsonText.object(body, {
+    accounts: jsonOfAll([...full].map((id) => people.get(id)!)),
+    statuses: JsonText.list([...statuses.values()])
   })
+}
 
 const list = (deps: Needs) =>
   personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
@@ -188,7 +193,7 @@ const list = (deps: Needs) =>
         pageOf(input),
         (query) => deps.notifications.groups(me.id, filterOf(input), query, grouped)
       )
-      const body = yield* results(deps, page, {
+      const body = results(deps, page, {
         withPage: true,
         partial: input.expand_accounts === "partial_avatars",
         fallbackOf: OwnKinds.fallbackFor(request)
@@ -202,7 +207,7 @@ const read = (deps: Needs) =>
       const group = yield* deps.notifications.group(me.id, request.params[0]!)
       const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
       if (found.groups.length === 0) return yield* Effect.fail(notFound())
-      return Answer.bytes(yield* results(deps, found, { withPage: false, partial: false }))
+      return Answer.bytes(results(deps, found, { withPage: false, partial: false }))
     }))
 
 /** The contract requires a write scope here. This server accepts a read scope too. */

@@ -69,7 +69,19 @@ export interface AllowedNotification {
   readonly post: Hydrated | undefined
 }
 
-/** Leaves out the notifications whose sender or post the viewer does not see. Lists and counts both rely on it. */
+/**
+ * The rule that both versions of the list and all counts share. `posts` has the posts that the viewer may see. The staff
+ * still needs to know of a report or an appeal whose sender is suspended.
+ */
+export const isAllowed = (
+  { object, subject }: Pick<NotificationRow, "object" | "subject">,
+  from: RenderedAccount | undefined,
+  posts: ReadonlyMap<bigint, unknown>
+): from is RenderedAccount =>
+  from !== undefined && (from.row.disabledAt === null || subject !== undefined) &&
+  (object === null || posts.has(object))
+
+/** Leaves out the notifications whose sender or post the viewer does not see. */
 export const allowed = Effect.fnUntraced(function*(
   deps: Pick<NotificationDeps, "hydration" | "reader">,
   viewer: Account,
@@ -83,9 +95,7 @@ export const allowed = Effect.fnUntraced(function*(
   return rows.flatMap((row, i): ReadonlyArray<AllowedNotification> => {
     const from = senders[i]
     const post = row.object === null ? undefined : posts.get(row.object)
-    if (from === undefined || (row.object !== null && post === undefined)) return []
-    // The staff still needs to know of a report whose sender was suspended since.
-    return from.row.disabledAt !== null && row.subject === undefined ? [] : [{ row, from, post }]
+    return isAllowed(row, from, posts) ? [{ row, from, post }] : []
   })
 })
 

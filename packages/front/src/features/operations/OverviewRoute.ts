@@ -8,6 +8,7 @@ import { type OpenProblem, ProblemStore } from "@rookery/store/health/ProblemSto
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { type Hold, SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { WebhookStore } from "@rookery/store/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
@@ -22,7 +23,14 @@ interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
 }
 
-export type Stores = InstanceStore | ModerationStore | ProblemStore | SanctionStore | SignUpStore | WebhookStore
+export type Stores =
+  | InstanceStore
+  | ModerationStore
+  | ProblemStore
+  | SanctionStore
+  | SignUpStore
+  | StaffStore
+  | WebhookStore
 
 const newest = { before: undefined, after: undefined, limit: 100 }
 
@@ -57,7 +65,8 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
   Effect.gen(function*() {
     const moderation = yield* ModerationStore
     const sanctions = yield* SanctionStore
-    const { applications, hold } = yield* SignUpStore
+    const { hold } = yield* SignUpStore
+    const { search } = yield* StaffStore
     const webhooks = yield* WebhookStore
     const problems = yield* ProblemStore
     const { lastBackupAt } = yield* InstanceStore
@@ -67,7 +76,7 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
         const currentHold = yield* hold.current
         return Answer.json({
           reports: yield* moderation.openReportCount(me.id),
-          applications: (yield* applications.undecided(newest)).length,
+          applications: (yield* search.find({ status: "pending" }, newest)).length,
           appeals: (yield* sanctions.appealed("pending", newest)).length,
           ...(currentHold && { sign_up_hold: holdOf(currentHold) }),
           ...(Roles.isAtLeast(role, "admin") &&

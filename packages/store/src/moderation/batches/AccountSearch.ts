@@ -12,6 +12,7 @@ import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql } from "../../db/Statement.ts"
 import { isPerson } from "../../groups/GroupSql.ts"
 import { isOpen } from "../../posts/AudienceSql.ts"
+import { isUndecided } from "../../signUp/Applications.ts"
 import { isOwnRow } from "../../timelines/AuthorIndexes.ts"
 
 export const statuses = ["active", "pending", "unconfirmed", "suspended"] as const
@@ -55,7 +56,7 @@ const decision = "SELECT FROM sign_up_decisions d WHERE d.account = a.id"
 
 const hasStatus: Readonly<Record<(typeof statuses)[number], string>> = {
   active: "a.disabled_at IS NULL AND x.suspended_at IS NULL",
-  pending: `u.pending AND NOT u.approved AND NOT EXISTS (${decision})`,
+  pending: isUndecided,
   unconfirmed: `u.pending AND NOT u.confirmed AND NOT EXISTS (${decision} AND NOT d.approved)`,
   suspended: "(a.disabled_at IS NOT NULL OR x.suspended_at IS NOT NULL) AND u.pending IS NOT TRUE"
 }

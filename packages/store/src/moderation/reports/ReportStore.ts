@@ -6,7 +6,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as Reports from "@rookery/domain/moderation/Reports"
 import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operation, storable, type Stored } from "../../db/Statement.ts"
 import * as GroupReports from "../../groups/GroupReports.ts"
@@ -45,16 +45,18 @@ export const make = (sql: SqlClient.SqlClient) => {
     return yield* byId(made.id)
   })
 
-  /** Newest first. */
-  const reports = (
-    { app, assignedTo, reader, reporter, resolved, target }: ReportFilter,
-    query: CursorQuery
-  ): Stored<ReadonlyArray<Report>> => {
+  /** The condition of a list and of its count, for the report `r` and its assignment `s`. */
+  const matches = ({ app, assignedTo, reader, reporter, resolved, target }: ReportFilter): Statement.Fragment => {
     const only = (condition: string, id: AccountId | undefined) =>
       id === undefined ? sql`` : sql`AND ${sql.literal(condition)} ${id}`
-    const where = sql`r.resolved_at IS ${sql.literal(resolved ? "NOT NULL" : "NULL")} ${only("r.target =", target)}
+    return sql`r.resolved_at IS ${sql.literal(resolved ? "NOT NULL" : "NULL")} ${only("r.target =", target)}
       ${only("r.reporter =", reporter)} ${only("s.account =", assignedTo)} ${only("r.target <>", reader)}
-      AND ${app === undefined ? sql`true` : isAmongAccountsOf(sql, app)} AND ${pageBy(sql, "r.id", query)}`
+      AND ${app === undefined ? sql`true` : isAmongAccountsOf(sql, app)}`
+  }
+
+  /** Newest first. */
+  const reports = (filter: ReportFilter, query: CursorQuery): Stored<ReadonlyArray<Report>> => {
+    const where = sql`${matches(filter)} AND ${pageBy(sql, "r.id", query)}`
     return operation("ReportStore.reports", Effect.map(reportsWhere(sql, where), (rows) => newestFirst(query, rows)))
   }
 
@@ -112,7 +114,7 @@ export const make = (sql: SqlClient.SqlClient) => {
         Effect.map(
           sql<{ count: number }>`
             SELECT count(*)::int AS count
-            FROM (SELECT FROM reports WHERE resolved_at IS NULL AND target <> ${reader} LIMIT ${countedMax}) r`,
+            FROM (SELECT FROM reports r WHERE ${matches({ reader, resolved: false })} LIMIT ${countedMax}) r`,
           ([row]) => row!.count
         )
       ),

@@ -7,6 +7,7 @@ import type { AppealState, Restriction } from "@rookery/domain/moderation/Sancti
 import * as Sanctions from "@rookery/domain/moderation/Sanctions"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
+import { hasRow } from "../../db/Lookups.ts"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operation, operations, type Sql, storable, type Stored, texts } from "../../db/Statement.ts"
 import * as ReactionReviews from "../../reactions/ReactionReviews.ts"
@@ -53,6 +54,9 @@ export interface PostRemoval {
  * takes the appeal.
  */
 const appealState = "CASE WHEN p.state = 'pending' AND s.lifted_at IS NOT NULL THEN 'approved' ELSE p.state END"
+
+/** From another datacenter, a sanction can arrive before its account, and outlast it. */
+const hasAccount = hasRow("accounts", "id = s.account AND username <> '' AND NOT gone")
 
 const columns = `
   s.id, s.account, s.kind, s.actor AS by, s.text, s.report, s.posts, s.rules, millis_of(s.created_at)::float8 AS "createdAt",
@@ -169,9 +173,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       kinds: ReadonlyArray<Sanctions.RecordedKind> = Sanctions.recordedKinds
     ): Stored<ReadonlyArray<Sanction>> =>
       page("ofAccount", sql`s.account = ${account} AND s.kind = ANY(${texts(kinds)})`, query),
-    /** The sanctions whose appeal has this state, newest first. */
+    /** The sanctions of known accounts whose appeal has this state, newest first. The badge counts these too. */
     appealed: (state: AppealState, query: CursorQuery): Stored<ReadonlyArray<Sanction>> =>
-      page("appealed", sql`p.state IN ('pending', ${state}) AND ${sql.literal(appealState)} = ${state}`, query),
+      page(
+        "appealed",
+        sql`p.state IN ('pending', ${state}) AND ${sql.literal(appealState)} = ${state} AND ${sql.literal(hasAccount)}`,
+        query
+      ),
     /** An approval lifts the sanction. Returns false if no appeal is pending. */
     decide: (id: bigint, isApproved: boolean, audit: AuditInfo): Stored<boolean> =>
       atomic("decide", decide(id, isApproved, audit))
