@@ -48,6 +48,13 @@ export const batches = async ({ moderator, runJobs, star }: Cast) => {
   await runJobs("account-batches")
   await runJobs("newcomer-reviews")
   await moderator.reads(
-    ...below("x/admin/", "batches", `batches/${id}`, `batches/${id}/rejected`, `accounts/search?batch_id=${id}`)
+    ...below(
+      "x/admin/",
+      "batches",
+      `batches?account_id=${star.id}`,
+      `batches/${id}`,
+      `batches/${id}/rejected`,
+      `accounts/search?batch_id=${id}`
+    )
   )
 }

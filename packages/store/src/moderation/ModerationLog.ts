@@ -35,3 +35,14 @@ export const record = (
     INSERT INTO moderation_log (actor, action, account, post_id, report, subject, reason, app_name)
     VALUES (${by}::bigint, ${action}, ${account ?? null}::bigint, ${post ?? null}::bigint, ${report ?? null}::bigint,
       ${storable(subject)}, ${storable(reason)}, ${app?.name ?? null}::text)`)
+
+/** Ten seconds, as a difference of two results of `global_id()`. An entry is written right beside its action. */
+const idsApartMax = 10_000 * 2 ** 22
+
+/**
+ * A subquery for a column of the entry `l` that was logged in the transaction which made `id`, a `global_id()`. It takes
+ * the entry that meets the condition and is nearest to that id. Null while the entry has not arrived from its datacenter.
+ */
+export const loggedWith = (id: string, column: string, condition: string): string => `(
+  SELECT ${column} FROM moderation_log l
+  WHERE l.id BETWEEN ${id} - ${idsApartMax} AND ${id} + ${idsApartMax} AND ${condition} ORDER BY abs(l.id - ${id}) LIMIT 1)`

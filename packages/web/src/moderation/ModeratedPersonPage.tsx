@@ -14,8 +14,12 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { MemberHelp } from "../signUp/MemberHelp.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
+import { BatchEntry } from "./batches/BatchEntry.tsx"
+import { batchesQuery } from "./batches/Queries.ts"
 import { LogTable } from "./LogTable.tsx"
 import { PostsOfAccount } from "./ModeratedPosts.tsx"
 import { ReportRow } from "./reports/ReportRow.tsx"
@@ -29,12 +33,24 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
   const open = useInfiniteQuery(reportsQuery(call, { resolved: false, targetAccountId: id }))
   const resolved = useInfiniteQuery(reportsQuery(call, { resolved: true, targetAccountId: id }))
   const log = useInfiniteQuery(logQuery(call, { accountId: id }))
-  // The newest page of each is enough here. Everything is in the sections for reports and the log.
+  const batches = useInfiniteQuery(batchesQuery(call, id)).data?.pages[0]?.items ?? []
+  const batchTexts = useTexts("admin", admin).batches
+  // The newest page of each is enough here. Everything is in the sections for reports, batches and the log.
   const reports = [open, resolved].flatMap(({ data }) => data?.pages[0]?.items ?? [])
   const entries = log.data?.pages[0]?.items ?? []
   return (
     <>
-      {log.isSuccess && entries.length + reports.length === 0 && <Empty title={texts.noLog} />}
+      {log.isSuccess && entries.length + reports.length + batches.length === 0 && <Empty title={texts.noLog} />}
+      {batches.length > 0 && (
+        <section>
+          <h2 className="section-title">{batchTexts.ofAccount}</h2>
+          {batches.map((batch) => (
+            <BatchEntry key={batch.id} batch={batch}>
+              <a className="button" href={`/admin/batches?account_id=${id}`}>{batchTexts.open}</a>
+            </BatchEntry>
+          ))}
+        </section>
+      )}
       {reports.length > 0 && (
         <section>
           <h2 className="section-title">{texts.show.open}</h2>

@@ -50,6 +50,7 @@ const Person = ({ checkbox, found }: { readonly checkbox: ReactNode; readonly fo
         {!found.confirmed && <span className="tag tag-accent">{applications.unconfirmed}</span>}
         {!found.approved && <span className="tag">{batches.pending}</span>}
         {found.approved && !found.established && <span className="tag">{batches.newcomer}</span>}
+        {found.admitted && !found.established && <span className="tag">{batches.admittedTag}</span>}
         {found.ownsGroup && <span className="tag">{batches.groupOwner}</span>}
         {found.suspended && <span className="tag">{texts.suspended}</span>}
         {role !== undefined && <span className="tag">{role}</span>}

@@ -93,10 +93,12 @@ interface EntryProps {
   readonly text?: string | undefined
   /** An address to copy. */
   readonly link?: string | undefined
+  /** A last line, below the facts. */
+  readonly note?: ReactNode
   readonly children?: ReactNode
 }
 
-export const Entry = ({ children, facts, link, text, title }: EntryProps): ReactNode => (
+export const Entry = ({ children, facts, link, note, text, title }: EntryProps): ReactNode => (
   <div className="entry">
     <div>
       <p>
@@ -109,6 +111,7 @@ export const Entry = ({ children, facts, link, text, title }: EntryProps): React
         </p>
       )}
       <p className="quiet entry-facts">{facts.map((fact) => fact && <bdi key={fact}>{fact}</bdi>)}</p>
+      {note && <p className="quiet">{note}</p>}
     </div>
     <div className="form-actions">{children}</div>
   </div>

@@ -159,6 +159,7 @@ export const batches = async ({ actor, ann, apply, join, max, members, mona, olg
   await max(`POST x/admin/batches/${id}/undo`)
   await look(2)
   await staff(`GET x/admin/batches/${id}`)
+  await staff(`GET x/admin/batches?account_id=${account_ids[0]}`)
   await olga.vary(`x/admin/accounts/search?batch_id=${id}`, paging)
   await olga(`GET x/admin/accounts/selection?batch_id=${id}&max_id=${account_ids[0]}`)
   const second = await max("POST x/admin/batches", { action: "suspend", account_ids })

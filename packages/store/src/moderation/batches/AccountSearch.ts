@@ -36,6 +36,8 @@ export interface Standing {
   readonly role: Role
   readonly isPerson: boolean
   readonly isEstablished: boolean
+  /** Somebody has let the account in. A wave can come that way too, so the staff decides whether that counts. */
+  readonly isAdmitted: boolean
   readonly ownsGroup: boolean
   readonly openReports: number
 }
@@ -134,6 +136,10 @@ const isEstablished = `NOT ${hasRow("sign_ups", "account = who AND NOT approved"
     OR ${hasRow("sign_up_decisions", "account = who AND approved AND NOT mail")}
     OR ${hasRow("account_roles", "account = who")})`
 
+/** An account without a sign-up was created by the operator, an import or an app. */
+const isAdmitted = `NOT ${hasRow("sign_ups", "account = who AND invited_by IS NULL AND NOT vouched")}
+  OR ${hasRow("sign_up_decisions", "account = who AND approved")}`
+
 export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
   /** Newest first. */
   find: (filter: Filter, query: CursorQuery): Sql<ReadonlyArray<AccountId>> =>
@@ -147,7 +153,7 @@ export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
   standings: (ids: ReadonlyArray<AccountId>): Sql<ReadonlyArray<Standing>> => sql<Standing>`
     SELECT who AS id, coalesce((SELECT role FROM account_roles WHERE account = who), 'none') AS role,
       ${sql.literal(isPerson("who"))} AS "isPerson",
-      ${sql.literal(isEstablished)} AS "isEstablished",
+      ${sql.literal(isEstablished)} AS "isEstablished", ${sql.literal(isAdmitted)} AS "isAdmitted",
       ${sql.literal(hasRow("group_roles", "account = who AND role = 'owner'"))} AS "ownsGroup",
       (SELECT count(*)::int FROM reports WHERE target = who AND resolved_at IS NULL) AS "openReports"
     FROM unnest(${int8s(ids)}) who ORDER BY who DESC`,

@@ -4,6 +4,7 @@
  */
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Batches from "@rookery/domain/moderation/Batches"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
@@ -15,12 +16,16 @@ import * as BatchActions from "./BatchActions.ts"
 export interface Batch {
   readonly id: bigint
   readonly size: number
+  /** Why, when and by whom the batch was made. */
   readonly reason: string
   readonly createdAt: Date
+  readonly createdByUsername: string | null
   /** The latest action. The fields below are about that action. */
   readonly action: Batches.Action
   readonly by: AccountId
   readonly byUsername: string | null
+  readonly actionAt: Date
+  readonly actionReason: string
   readonly processed: number
   readonly changed: number
 }
@@ -45,6 +50,20 @@ const reasonCodePointsMax = 1_000
 const tables = "account_batches b LEFT JOIN account_batch_progress p ON p.batch = b.id"
 const processed = "CASE WHEN p.revision = b.revision THEN p.processed ELSE 0 END"
 const progress = `${processed} AS processed, CASE WHEN p.action = b.action THEN p.changed ELSE 0 END AS changed`
+
+const usernameOf = (id: string): string => `(SELECT username FROM accounts WHERE id = ${id} AND NOT gone)`
+
+const isLater = `b.action IN (${Batches.laterActions.map((action) => `'${action}'`).join(", ")})`
+const logsAction = "l.action = b.action || '_batch' AND l.actor = b.actor AND l.subject = b.size::text"
+const creator = ModerationLog.loggedWith("b.id", "l.actor", "l.at = b.created_at AND l.subject = b.size::text")
+
+/** The row has the first reason and the latest actor. The log has the others, and `revision` the latest time. */
+const history = `
+  ${usernameOf(`CASE WHEN ${isLater} THEN ${creator} ELSE b.actor END`)} AS "createdByUsername",
+  CASE WHEN ${isLater} THEN to_timestamp(((b.revision >> 22) + ${Snowflake.epochMillis}) / 1000.0)
+    ELSE b.created_at END AS "actionAt",
+  CASE WHEN ${isLater} THEN coalesce(${ModerationLog.loggedWith("b.revision", "l.reason", logsAction)}, '')
+    ELSE b.reason END AS "actionReason"`
 
 /** `global_id()` puts the datacenter into these bits. */
 const isOwn = "(b.id >> 16) & 63 = own_datacenter()"
@@ -74,21 +93,24 @@ const processSlice = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, limit
 export const make = (sql: SqlClient.SqlClient) => {
   const select = (condition: Statement.Fragment) => sql<Batch>`
     SELECT b.id, b.size, b.reason, b.created_at AS "createdAt", b.action, b.actor AS by,
-      (SELECT username FROM accounts WHERE id = b.actor AND NOT gone) AS "byUsername",
-      ${sql.literal(`${progress} FROM ${tables}`)} WHERE ${condition}`
+      ${
+        sql.literal(`${usernameOf("b.actor")} AS "byUsername", ${history}, ${progress} FROM ${tables}`)
+      } WHERE ${condition}`
 
   const byId = (id: bigint): Sql<Batch | undefined> => Effect.map(select(sql`b.id = ${id}`), ([batch]) => batch)
 
-  const logAction = Effect.fnUntraced(function*(id: bigint, decider: Decider) {
-    const batch = (yield* byId(id))!
-    yield* ModerationLog.record(sql, decider, `${batch.action}_batch`, { subject: String(batch.size) })
-    return batch
+  const logAction = Effect.fnUntraced(function*(id: bigint, action: Batches.Action, size: number, decider: Decider) {
+    yield* ModerationLog.record(sql, decider, `${action}_batch`, { subject: String(size) })
+    return (yield* byId(id))!
   })
 
   return operations("BatchRows", {
     byId,
-    page: (query: CursorQuery): Sql<ReadonlyArray<Batch>> =>
-      Effect.map(select(pageBy(sql, "b.id", query)), (rows) => newestFirst(query, rows)),
+    /** With an account, only the batches that it was selected for. */
+    page: (query: CursorQuery, account?: bigint): Sql<ReadonlyArray<Batch>> => {
+      const isWanted = account === undefined ? sql`true` : sql`${account}::bigint = ANY(b.accounts)`
+      return Effect.map(select(sql`${isWanted} AND ${pageBy(sql, "b.id", query)}`), (rows) => newestFirst(query, rows))
+    },
     /** Newest first. */
     rejected: (batch: bigint, query: CursorQuery): Sql<ReadonlyArray<RejectedApplicant>> =>
       Effect.map(
@@ -105,7 +127,7 @@ export const make = (sql: SqlClient.SqlClient) => {
           VALUES (${int8s(accounts)}, ${accounts.length}, ${action}, ${decider.by}, ${decider.role},
             left(${storable(decider.reason)}, ${reasonCodePointsMax}::int))
           RETURNING id`,
-        ([made]) => logAction(made!.id, decider)
+        ([made]) => logAction(made!.id, action, accounts.length, decider)
       )),
     /** Returns undefined for an unknown batch, and `Conflict` if the action cannot follow the current one. */
     setAction: (id: bigint, action: Batches.LaterAction, decider: Decider): Sql<Batch | "Conflict" | undefined> =>
@@ -118,7 +140,7 @@ export const make = (sql: SqlClient.SqlClient) => {
         yield* sql`
           UPDATE account_batches SET revision = DEFAULT, action = ${action}, actor = ${decider.by}, role = ${decider.role}
           WHERE id = ${id}`
-        return yield* logAction(id, decider)
+        return yield* logAction(id, action, batch.size, decider)
       })),
     /** Processes up to `limit` accounts, and returns those that changed. Undefined if no batch waits. */
     processSlice: (limit: number): Sql<ReadonlyArray<AccountId> | undefined> =>

@@ -13,29 +13,24 @@ import { openDialog } from "../../parts/Dialogs.tsx"
 import { Empty } from "../../parts/States.tsx"
 import { useOwnAccount } from "../../settings/useOwnAccount.ts"
 import { HoldNotice } from "../../signUp/Hold.tsx"
-import { Entry } from "../../signUp/Parts.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
-import * as Times from "../../words/Times.ts"
-import { useLocale, useWords } from "../../words/Words.ts"
+import { useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
 import { moderationOf } from "../Texts.ts"
-import { type Batch, batchesQuery } from "./Queries.ts"
+import { BatchEntry } from "./BatchEntry.tsx"
+import { type Batch, batchesQuery, isRunning, skippedBy } from "./Queries.ts"
 import { Rejected } from "./Rejected.tsx"
 
 const pollMillis = 1_000
 
-const isRunning = ({ processed, size }: Batch): boolean => processed < size
-
 const Row = ({ batch }: { readonly batch: Batch }): ReactNode => {
-  const { code } = useLocale()
   const texts = useTexts("admin", admin).batches
   const mayDelete = isAdmin(useOwnAccount().data)
-  const { action, byUsername, changed, createdAt, id, processed, reason, size } = batch
+  const { action, changed, id, processed, size } = batch
   const isFinished = !isRunning(batch)
-  const skipped = isFinished ? size - changed : 0
   const button = (next: LaterAction): ReactNode =>
-    mayFollow(next, action, isFinished) && (next !== action || skipped > 0) && (
+    mayFollow(next, action, isFinished) && (next !== action || skippedBy(batch) > 0) && (
       <ActionButton
         action={{
           title: texts[next],
@@ -45,13 +40,8 @@ const Row = ({ batch }: { readonly batch: Batch }): ReactNode => {
         }}
       />
     )
-  const facts = [
-    skipped > 0 && texts.skipped(skipped),
-    byUsername && `@${byUsername}`,
-    Times.full(Date.parse(createdAt), code)
-  ]
   return (
-    <Entry title={texts.results[action](changed)} text={reason} facts={facts}>
+    <BatchEntry batch={batch}>
       {!isFinished && <progress className="batch-progress" aria-label={texts.progress} value={processed} max={size} />}
       {action !== "reject" && action !== "delete" && (
         <a className="button" href={`/admin/people?batch_id=${id}`}>{texts.show}</a>
@@ -67,15 +57,16 @@ const Row = ({ batch }: { readonly batch: Batch }): ReactNode => {
       )}
       {button("undo")}
       {mayDelete && button("delete")}
-    </Entry>
+    </BatchEntry>
   )
 }
 
-export default function BatchesSection(): ReactNode {
+export default function BatchesSection({ query: params }: { readonly query: URLSearchParams }): ReactNode {
+  const account = params.get("account_id") ?? undefined
   const texts = useTexts("admin", admin).batches
   const queries = useQueryClient()
   const query = useInfiniteQuery({
-    ...batchesQuery(useAdmin()),
+    ...batchesQuery(useAdmin(), account),
     staleTime: 0,
     refetchInterval: ({ state: { data } }) => data !== undefined && itemsOf(data).some(isRunning) && pollMillis
   })
@@ -90,6 +81,11 @@ export default function BatchesSection(): ReactNode {
   return (
     <>
       <HoldNotice />
+      {account !== undefined && (
+        <p className="batch-note">
+          <a href={`/admin/people/${encodeURIComponent(account)}`}>{texts.ofAccount}</a>
+        </p>
+      )}
       <Paged query={query} empty={empty}>{(batches) => batches.map((one) => <Row key={one.id} batch={one} />)}</Paged>
     </>
   )

@@ -33,17 +33,23 @@ const nobody: Selection = { ids: new Set() }
 
 interface ToolsProps {
   readonly actions: ReadonlyArray<FirstAction>
+  /** The loaded rows. */
+  readonly found: ReadonlyArray<FoundAccount>
   readonly selection: Selection
   readonly onChange: (selection: Selection) => void
   readonly readAll: () => Promise<Matches>
 }
 
-const Tools = ({ actions, onChange, readAll, selection }: ToolsProps): ReactNode => {
+const Tools = ({ actions, found, onChange, readAll, selection }: ToolsProps): ReactNode => {
   const words = useWords()
   const texts = useTexts("admin", admin).batches
   const [isReading, setReading] = useState(false)
   const { ids, matches } = selection
   const spared = matches?.sparedIds.filter((id) => !ids.has(id)) ?? []
+  const admitted = new Set(matches?.admittedIds)
+  for (const one of found) if (one.admitted) admitted.add(one.id)
+  const others = [...ids].filter((id) => !admitted.has(id))
+  const admittedNote = others.length < ids.size && texts.admitted(ids.size - others.length)
   const selectAll = (): void => {
     setReading(true)
     readAll().then(
@@ -71,7 +77,7 @@ const Tools = ({ actions, onChange, readAll, selection }: ToolsProps): ReactNode
             key={action}
             action={{
               title: texts.actions[action](ids.size),
-              hint: texts.hints[action],
+              hint: [texts.hints[action], admittedNote].filter(Boolean).join(" "),
               path: "batches",
               fields: { action, accountIds: [...ids].join() },
               isDangerous: action === "suspend" || action === "reject",
@@ -82,6 +88,14 @@ const Tools = ({ actions, onChange, readAll, selection }: ToolsProps): ReactNode
       </div>
       <PartialNote of={[matches]} />
       {matches?.more && <output className="batch-note">{texts.onlyNewest(accountsMax)}</output>}
+      {admittedNote && (
+        <p className="batch-note">
+          <output>{admittedNote}</output>
+          <button type="button" className="button" onClick={() => onChange({ ...selection, ids: new Set(others) })}>
+            {texts.spareAdmitted}
+          </button>
+        </p>
+      )}
       {spared.length > 0 && (
         <p className="batch-note">
           <output>{texts.spared(spared.length)}</output>
@@ -142,6 +156,7 @@ const Selectable = ({ children, empty, filter }: FoundProps): ReactNode => {
           {actions.length > 0 && found.length > 0 && (
             <Tools
               actions={actions}
+              found={found}
               selection={selection}
               onChange={setSelection}
               readAll={() => readMatches(call, filter, found[0]!)}

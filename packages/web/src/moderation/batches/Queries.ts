@@ -14,7 +14,13 @@ export type Batch = Entity<"AccountBatch">
 
 export const foundQuery = (call: CallAdmin, filter: Filter) => listQuery(call, "accounts/search", filter)
 
-export const batchesQuery = (call: CallAdmin) => listQuery(call, "batches", {})
+export const isRunning = ({ processed, size }: Batch): boolean => processed < size
+
+export const skippedBy = (batch: Batch): number => isRunning(batch) ? 0 : batch.size - batch.changed
+
+/** With an account, only the batches that it was selected for. */
+export const batchesQuery = (call: CallAdmin, accountId?: string) =>
+  listQuery(call, "batches", accountId === undefined ? {} : { accountId })
 
 export type RejectedApplicant = Entity<"RejectedApplicant">
 

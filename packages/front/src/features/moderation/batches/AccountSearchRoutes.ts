@@ -72,6 +72,7 @@ const search = (deps: Needs): Route =>
         // Nobody learns of reports about themselves.
         open_reports: standing.id === me.id ? 0 : standing.openReports,
         established: standing.isEstablished,
+        admitted: standing.isAdmitted,
         owns_group: standing.ownsGroup,
         may_act: mayAct(role, standing),
         post: posts.get(standing.id) ?? null
@@ -93,7 +94,12 @@ const selection = (deps: Needs): Route =>
       const allowed = (yield* deps.staff.search.standings(ids.slice(0, accountsMax))).filter((one) => mayAct(role, one))
       const idsOf = (isSpared: boolean): ReadonlyArray<string> =>
         allowed.filter((one) => (one.isEstablished || one.ownsGroup) === isSpared).map(({ id }) => String(id))
-      return Answer.json({ account_ids: idsOf(false), spared_ids: idsOf(true), more: ids.length > accountsMax })
+      return Answer.json({
+        account_ids: idsOf(false),
+        spared_ids: idsOf(true),
+        admitted_ids: allowed.filter(({ isAdmitted }) => isAdmitted).map(({ id }) => String(id)),
+        more: ids.length > accountsMax
+      })
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [search(deps), selection(deps)]

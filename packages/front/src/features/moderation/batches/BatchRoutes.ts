@@ -20,13 +20,18 @@ interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly sanctions: SanctionStore["Service"]
 }
 
-const entityOf = ({ by, byUsername, createdAt, id, ...rest }: Batch) => ({
+const entityOf = ({ actionAt, actionReason, by, byUsername, createdAt, createdByUsername, id, ...rest }: Batch) => ({
   id: String(id),
   created_at: createdAt.toISOString(),
+  created_by_username: createdByUsername,
+  action_at: actionAt.toISOString(),
+  action_reason: actionReason,
   by: String(by),
   by_username: byUsername,
   ...rest
 })
+
+const decodeFilter = Input.decoder(Schema.Struct({ account_id: Input.MaybeId }))
 
 const decodeNew = Input.decoder(Schema.Struct({
   action: Schema.Literals(Batches.firstActions),
@@ -83,9 +88,14 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   create(deps),
   moderating(deps, "GET", "batches", "admin:read:accounts", {
     summary: `The batches of the last ${Batches.retentionDays} days, newest first`,
-    input: Lists.decodePaging,
+    input: [decodeFilter, Lists.decodePaging],
+    fields: { account_id: "Only the batches that this account was selected for" },
     answer: Output.paged(AccountBatch)
-  }, (request) => Lists.pageAnswer(deps, request, deps.sanctions.batches.page, entityOf)),
+  }, (request) =>
+    Effect.gen(function*() {
+      const account = Input.idOf((yield* decodeFilter(request.fields)).account_id)
+      return yield* Lists.pageAnswer(deps, request, (query) => deps.sanctions.batches.page(query, account), entityOf)
+    })),
   moderating(deps, "GET", "batches/:id", "admin:read:accounts", {
     summary: "One batch, with its progress",
     answer: AccountBatch

@@ -24,6 +24,9 @@ export const batches = {
   selectNone: "إلغاء التحديد",
   spared: counted("ar", { other: "الحسابات الراسخة ومالكو المجموعات خارج التحديد: #" }),
   selectSpared: "تحديدها أيضًا",
+  admittedTag: "مدعو أو مقبول",
+  admitted: counted("ar", { other: "الحسابات المدعوة أو المقبولة ضمن التحديد: #" }),
+  spareAdmitted: "استثناؤها",
   onlyNewest: counted("ar", { other: "يتسع الإجراء الواحد لأحدث # نتيجة فقط." }),
   actions: {
     suspend: counted("ar", { other: "تعليق الحسابات (#)" }),
@@ -49,6 +52,9 @@ export const batches = {
     delete: counted("ar", { other: "الحسابات المحذوفة: #" })
   },
   skipped: counted("ar", { other: "المتخطّاة: #" }),
+  suspendedOn: (when: string) => `عُلّقت في ${when}`,
+  ofAccount: "الإجراءات الجماعية التي تشمل هذا الحساب",
+  open: "فتح في الإجراءات الجماعية",
   progress: "التقدم",
   show: "عرض الحسابات",
   undo: "تراجع",

@@ -24,6 +24,9 @@ export const batches = {
   selectNone: "Auswahl aufheben",
   spared: counted("de", { other: "Ausgelassene etablierte Konten und Gruppeninhaber: #" }),
   selectSpared: "Auch auswählen",
+  admittedTag: "Eingeladen oder freigegeben",
+  admitted: counted("de", { other: "Eingeladene oder freigegebene Konten in der Auswahl: #" }),
+  spareAdmitted: "Diese auslassen",
   onlyNewest: counted("de", { other: "Nur die neuesten # Treffer passen in eine Sammelaktion." }),
   actions: {
     suspend: counted("de", { one: "# Konto sperren", other: "# Konten sperren" }),
@@ -52,6 +55,9 @@ export const batches = {
     delete: counted("de", { one: "# Konto gelöscht", other: "# Konten gelöscht" })
   },
   skipped: counted("de", { other: "# übersprungen" }),
+  suspendedOn: (when: string) => `Gesperrt am ${when}`,
+  ofAccount: "Sammelaktionen mit diesem Konto",
+  open: "In Sammelaktionen öffnen",
   progress: "Fortschritt",
   show: "Konten anzeigen",
   undo: "Rückgängig machen",

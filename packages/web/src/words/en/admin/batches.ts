@@ -24,6 +24,9 @@ export const batches = {
   selectNone: "Clear selection",
   spared: counted("en", { other: "Established accounts and group owners left out: #" }),
   selectSpared: "Select them too",
+  admittedTag: "Invited or approved",
+  admitted: counted("en", { other: "Invited or approved among the selected: #" }),
+  spareAdmitted: "Leave them out",
   onlyNewest: counted("en", { other: "Only the newest # matches fit into one batch." }),
   actions: {
     suspend: counted("en", { one: "Suspend # account", other: "Suspend # accounts" }),
@@ -49,6 +52,9 @@ export const batches = {
     delete: counted("en", { one: "# account deleted", other: "# accounts deleted" })
   },
   skipped: counted("en", { other: "# skipped" }),
+  suspendedOn: (when: string) => `Suspended on ${when}`,
+  ofAccount: "Batches with this account",
+  open: "Open in Batches",
   progress: "Progress",
   show: "Show accounts",
   undo: "Undo",

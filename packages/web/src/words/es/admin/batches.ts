@@ -24,6 +24,9 @@ export const batches = {
   selectNone: "Quitar la selección",
   spared: counted("es", { other: "Cuentas asentadas y propietarios de grupos sin seleccionar: #" }),
   selectSpared: "Incluir también",
+  admittedTag: "Invitada o aprobada",
+  admitted: counted("es", { other: "Cuentas invitadas o aprobadas en la selección: #" }),
+  spareAdmitted: "Excluirlas",
   onlyNewest: counted("es", { other: "En un lote solo caben los # resultados más recientes." }),
   actions: {
     suspend: counted("es", { one: "Suspender # cuenta", other: "Suspender # cuentas" }),
@@ -50,6 +53,9 @@ export const batches = {
     delete: counted("es", { one: "# cuenta eliminada", other: "# cuentas eliminadas" })
   },
   skipped: counted("es", { other: "Omitidas: #" }),
+  suspendedOn: (when: string) => `Suspendidas el ${when}`,
+  ofAccount: "Lotes con esta cuenta",
+  open: "Abrir en Lotes",
   progress: "Progreso",
   show: "Ver cuentas",
   undo: "Deshacer",

@@ -24,6 +24,9 @@ export const batches = {
   selectNone: "選択を解除",
   spared: counted("ja", { other: "除外した既存メンバーとグループオーナー：#件" }),
   selectSpared: "これらも選択",
+  admittedTag: "招待・承認済み",
+  admitted: counted("ja", { other: "選択中の招待・承認済みアカウント：#件" }),
+  spareAdmitted: "これらを除外",
   onlyNewest: counted("ja", { other: "一度に扱えるのは最新の#件までです。" }),
   actions: {
     suspend: counted("ja", { other: "#件を凍結" }),
@@ -49,6 +52,9 @@ export const batches = {
     delete: counted("ja", { other: "#件を削除しました" })
   },
   skipped: counted("ja", { other: "#件は対象外" }),
+  suspendedOn: (when: string) => `${when}に凍結`,
+  ofAccount: "このアカウントを含む一括操作",
+  open: "一括操作で開く",
   progress: "進行状況",
   show: "アカウントを表示",
   undo: "取り消す",

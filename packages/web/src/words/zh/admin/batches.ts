@@ -24,6 +24,9 @@ export const batches = {
   selectNone: "取消选择",
   spared: counted("zh", { other: "未选择的老账号和群主：# 个" }),
   selectSpared: "一并选择",
+  admittedTag: "受邀或已批准",
+  admitted: counted("zh", { other: "所选账号中受邀或已批准的：# 个" }),
+  spareAdmitted: "排除这些账号",
   onlyNewest: counted("zh", { other: "一次只能处理最新的 # 个结果。" }),
   actions: {
     suspend: counted("zh", { other: "封禁 # 个账号" }),
@@ -48,6 +51,9 @@ export const batches = {
     delete: counted("zh", { other: "已删除 # 个账号" })
   },
   skipped: counted("zh", { other: "已跳过 # 个" }),
+  suspendedOn: (when: string) => `封禁于 ${when}`,
+  ofAccount: "包含此账号的批量操作",
+  open: "在批量操作中打开",
   progress: "进度",
   show: "查看账号",
   undo: "撤销",
