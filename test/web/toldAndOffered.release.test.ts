@@ -29,6 +29,7 @@ it("a deleted post is appealed, and a moderator is not offered the owner's posts
 
   await lena.page.goto("/notifications")
   await lena.page.getByRole("link", { name: /omar.*has appealed/ }).click()
+  await lena.page.locator(".sanction", { hasText: "Rude words" }).waitFor()
   await press(lena.page, "Approve appeal")
   await confirm(lena.page, "Approve appeal")
   await sees(lena.page, "No open appeals")

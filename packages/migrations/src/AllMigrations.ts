@@ -7,8 +7,9 @@ import m0187_audiences from "./0187_audiences.ts"
 import m0188_split_sweep from "./0188_split_sweep.ts"
 import m0189_bloated_partitions from "./0189_bloated_partitions.ts"
 import m0194_app_groups from "./0194_app_groups.ts"
+import m0195_staff_decisions from "./0195_staff_decisions.ts"
 import m0197_required_sign_on from "./0197_required_sign_on.ts"
-import m0200_functions from "./0200_functions.ts"
+import m0201_functions from "./0201_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
 import m0002_follows from "./released/0002_follows.ts"
 import m0003_posts from "./released/0003_posts.ts"
@@ -303,6 +304,7 @@ export const migrations = {
   "0188_split_sweep": m0188_split_sweep,
   "0189_bloated_partitions": m0189_bloated_partitions,
   "0194_app_groups": m0194_app_groups,
+  "0195_staff_decisions": m0195_staff_decisions,
   "0197_required_sign_on": m0197_required_sign_on,
-  "0200_functions": m0200_functions
+  "0201_functions": m0201_functions
 }

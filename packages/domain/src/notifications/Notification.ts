@@ -45,7 +45,9 @@ export const descriptions = {
   "sanction.lift": { number: 23, ...fromStaff, entity: "moderation_warning" },
   "role.change": { number: 24, ...fromStaff, entity: "role_change" },
   "owned_group.deletion": { number: 25, ...fromStaff, entity: "deleted_group" },
-  "account.return": { number: 26, ...fromStaff, entity: "backup" }
+  "account.return": { number: 26, ...fromStaff, entity: "backup" },
+  "group.owner": { number: 27, ...inGroup },
+  "group.moderator": { number: 28, ...inGroup }
 } as const satisfies Record<string, Description>
 
 export type NotificationKind = keyof typeof descriptions

@@ -350,6 +350,8 @@ export const ar: Texts = {
     "group.invitation": (name, group) => `دعوة من ${name} إلى ${isolated(group)}`,
     "group.request": (name, group) => `طلب من ${name} للانضمام إلى ${isolated(group)}`,
     "group.approval": (name) => `تم قبول طلب انضمامك إلى ${name}`,
+    "group.owner": (name) => `أصبحت مالكًا لمجموعة ${name}`,
+    "group.moderator": (name) => `أصبحت مشرفًا في ${name}`,
     "group.removal": (name) => `تمت إزالتك من ${name}`,
     "group.post_removal": (name) => `حذف أحد المشرفين منشورك في ${name}`,
     "report.decision": "بتّ أحد المشرفين في بلاغك",

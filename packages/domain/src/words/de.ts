@@ -373,6 +373,8 @@ export const de: Texts = {
     "group.invitation": (name, group) => `${name} hat dich in ${group} eingeladen`,
     "group.request": (name, group) => `${name} möchte ${group} beitreten`,
     "group.approval": (name) => `Du wurdest in ${name} aufgenommen`,
+    "group.owner": (name) => `Du bist jetzt Inhaber von ${name}`,
+    "group.moderator": (name) => `Du moderierst jetzt ${name}`,
     "group.removal": (name) => `Du wurdest aus ${name} entfernt`,
     "group.post_removal": (name) => `Die Moderation hat deinen Beitrag in ${name} gelöscht`,
     "report.decision": "Die Moderation hat über deine Meldung entschieden",

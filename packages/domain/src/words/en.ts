@@ -393,6 +393,8 @@ export const en = {
     "group.invitation": (name: string, group: string) => `${name} invited you to ${group}`,
     "group.request": (name: string, group: string) => `${name} asked to join ${group}`,
     "group.approval": (name: string) => `Your request to join ${name} was approved`,
+    "group.owner": (name: string) => `You are now an owner of ${name}`,
+    "group.moderator": (name: string) => `You are now a moderator of ${name}`,
     "group.removal": (name: string) => `You were removed from ${name}`,
     "group.post_removal": (name: string) => `A moderator deleted your post in ${name}`,
     "report.decision": "A moderator has decided on your report",

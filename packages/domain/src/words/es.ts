@@ -370,6 +370,8 @@ export const es: Texts = {
     "group.invitation": (name, group) => `${name} te invitó a ${group}`,
     "group.request": (name, group) => `${name} pidió unirse a ${group}`,
     "group.approval": (name) => `Se aprobó tu solicitud para unirte a ${name}`,
+    "group.owner": (name) => `Ahora eres propietario de ${name}`,
+    "group.moderator": (name) => `Ahora moderas ${name}`,
     "group.removal": (name) => `Te quitaron de ${name}`,
     "group.post_removal": (name) => `Un moderador eliminó tu publicación en ${name}`,
     "report.decision": "Un moderador resolvió tu denuncia",

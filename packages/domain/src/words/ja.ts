@@ -367,6 +367,8 @@ export const ja: Texts = {
     "group.invitation": (name, group) => `${name}さんがあなたを${group}に招待しました`,
     "group.request": (name, group) => `${name}さんが${group}への参加をリクエストしました`,
     "group.approval": (name) => `${name}への参加が承認されました`,
+    "group.owner": (name) => `${name}のオーナーになりました`,
+    "group.moderator": (name) => `${name}のモデレーターになりました`,
     "group.removal": (name) => `${name}のメンバーから外されました`,
     "group.post_removal": (name) => `モデレーターが${name}でのあなたの投稿を削除しました`,
     "report.decision": "あなたの通報への対応が完了しました",

@@ -336,6 +336,8 @@ export const zh: Texts = {
     "group.invitation": (name, group) => `${name} 邀请你加入 ${group}`,
     "group.request": (name, group) => `${name} 申请加入 ${group}`,
     "group.approval": (name) => `你加入 ${name} 的申请已获批准`,
+    "group.owner": (name) => `你已成为 ${name} 的群主`,
+    "group.moderator": (name) => `你已成为 ${name} 的版主`,
     "group.removal": (name) => `你已被移出 ${name}`,
     "group.post_removal": (name) => `版主删除了你在 ${name} 的帖子`,
     "report.decision": "版主已处理你的举报",

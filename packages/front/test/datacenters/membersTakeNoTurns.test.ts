@@ -9,7 +9,7 @@ const replicated = {
   byStaff: `account_roles announcements canonical_email_blocks custom_emoji documents email_domain_blocks ip_blocks
     keyword_rules logo_files mail_server moderation_log post_removals report_assignments report_notes rules sanctions server_options
     personal_invitations server_secrets sign_up_decisions sso_provider trend_reviews webhook_shutoffs webhooks
-    account_batches account_batch_progress rejected_applicants sign_up_hold former_usernames`,
+    account_batches account_batch_progress rejected_applicants sanction_posts sign_up_hold former_usernames`,
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
     reports safety_modes sign_ups access_changes`,
   ofGroups: `deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups

@@ -23,6 +23,7 @@ import { sweepMails } from "../mail/MailStore.ts"
 import * as BatchRows from "../moderation/batches/BatchRows.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
+import * as KeptPosts from "../moderation/sanctions/KeptPosts.ts"
 import { awaitsDecision, recordsMissedMessage } from "../notifications/Holds.ts"
 import { hasLocalReposts, removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
@@ -228,6 +229,7 @@ export const sweep = (
   yield* drainOld(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   yield* drainOld(operation("sweep.batches", BatchRows.sweep(sql, rowsPerStep)))
   yield* drainOld(operation("sweep.evidence", eraseEvidence(sql)))
+  yield* drainOld(operation("sweep.keptPosts", KeptPosts.sweep(sql, rowsPerStep)))
   yield* drain(operation("sweep.leftovers", sweepLeftovers(sql, rowsPerStep)))
   yield* drainRecent(operation("sweep.groups", sweepGroups(sql)))
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))

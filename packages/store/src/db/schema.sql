@@ -1046,7 +1046,7 @@ CREATE TABLE group_counts (
 );
 ALTER TABLE group_counts ADD CONSTRAINT group_counts_pkey PRIMARY KEY (group_id, id);
 
--- Invitations, approvals and removals, of which each datacenter notifies its own people.
+-- Invitations, approvals, new roles and removals, of which each datacenter notifies its own people.
 CREATE TABLE group_events (
   id bigint DEFAULT global_id() NOT NULL,
   group_id bigint NOT NULL,
@@ -1061,7 +1061,7 @@ CREATE INDEX group_events_age ON group_events USING btree (created_at);
 CREATE INDEX group_events_of_person ON group_events USING btree (group_id, account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_events DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF withdrawn ON group_events FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
-CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
+CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND (new.kind >= 13 AND new.kind <= 17 OR new.kind = 27 OR new.kind = 28) AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
 
 -- Open invitations into groups.
 CREATE TABLE group_invitations (
@@ -2429,6 +2429,17 @@ CREATE TABLE safety_modes (
 );
 ALTER TABLE safety_modes ADD CONSTRAINT safety_modes_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON safety_modes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+
+-- The text of a post that the staff has deleted, for its appeal.
+CREATE TABLE sanction_posts (
+  sanction bigint NOT NULL,
+  text text NOT NULL,
+  media_count integer NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE sanction_posts ADD CONSTRAINT sanction_posts_pkey PRIMARY KEY (sanction);
+CREATE INDEX sanction_posts_age ON sanction_posts USING btree (created_at);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sanction_posts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
 
 -- Warnings and sanctions. A move copies those in force.
 CREATE TABLE sanctions (

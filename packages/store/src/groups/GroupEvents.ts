@@ -20,6 +20,15 @@ export const removed = (sql: SqlClient.SqlClient, group: AccountId, person: Acco
     )
     SELECT 1 FROM record_group_event(${group}, ${numberOf("group.removal")}::int, ${person}, ${group})`)
 
+/** Call it in the transaction that gives the person a higher role. */
+export const promoted = (
+  sql: SqlClient.SqlClient,
+  group: AccountId,
+  person: AccountId,
+  role: "moderator" | "owner"
+): Sql<void> =>
+  Effect.asVoid(sql`SELECT 1 FROM record_group_event(${group}, ${numberOf(`group.${role}`)}::int, ${person}, ${group})`)
+
 /** After a rejection, a new request needs a new answer. So it notifies again. */
 export const rejected = (sql: SqlClient.SqlClient, group: AccountId, person: AccountId): Sql<void> =>
   Effect.asVoid(sql`

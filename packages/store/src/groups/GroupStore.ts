@@ -196,8 +196,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const follow =
       yield* sql`SELECT FROM follows WHERE follower = ${account} AND followee = ${group} AND active FOR SHARE`
     yield* sql`SELECT 1 FROM groups WHERE account = ${group} FOR UPDATE`
-    const [state] = yield* sql<{ canAct: boolean; isLastOwner: boolean | null }>`
+    const [state] = yield* sql<{ canAct: boolean; isLastOwner: boolean | null; role: Groups.GroupRole }>`
       SELECT can_act_in_group(${account}, ${group}) AS "canAct",
+        coalesce((SELECT role FROM group_roles WHERE group_id = ${group} AND account = ${account}), 'member') AS role,
         bool_or(account = ${account}) AND NOT bool_or(account <> ${account} AND can_act_in_group(account, group_id))
           AND NOT EXISTS (SELECT FROM app_groups m WHERE m.account = ${group}) AS "isLastOwner"
       FROM group_roles WHERE group_id = ${group} AND role = 'owner'`
@@ -209,6 +210,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           ON CONFLICT (group_id, account) DO UPDATE SET role = excluded.role,
             former_role = CASE WHEN ${isTemporary} THEN nullif(coalesce(r.former_role, r.role), excluded.role) END`
     yield* sql`SELECT FROM settle_stand_ins(${group})`
+    if (role !== "member" && Groups.outranks(role, state!.role)) yield* GroupEvents.promoted(sql, group, account, role)
     return undefined
   })
 

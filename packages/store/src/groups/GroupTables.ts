@@ -61,7 +61,7 @@ export const groupTables: Tables = {
     technical: "group_id report shown resolved"
   },
   group_events: {
-    purpose: "Invitations, approvals and removals, of which each datacenter notifies its own people.",
+    purpose: "Invitations, approvals, new roles and removals, of which each datacenter notifies its own people.",
     bound: "expiry",
     erasure: { deletedBy: "account" },
     technical: "id group_id kind account sender withdrawn created_at"

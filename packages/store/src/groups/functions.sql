@@ -165,6 +165,7 @@ BEGIN
   INSERT INTO group_roles AS r VALUES (target, heir, 'owner', 'member')
   ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner', former_role = coalesce(r.former_role, r.role);
   PERFORM settle_stand_ins(target);
+  PERFORM record_group_event(target, :notification.group.owner, heir, target);
   RETURN true;
 END $$;
 

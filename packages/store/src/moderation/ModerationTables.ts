@@ -102,6 +102,14 @@ export const moderationTables: Tables = {
     returns: { also: "sanction IN (SELECT id FROM sanctions WHERE account IN (TABLE returning_accounts))" },
     technical: "sanction decided_by"
   },
+  sanction_posts: {
+    purpose: "The text of a post that the staff has deleted, for its appeal.",
+    bound: "expiry",
+    parent: ["sanctions", "sanction"],
+    erasure: { erasedWith: "sanctions" },
+    personal: [{ columns: "text", move: "staysAsRecord", download: "staffOnly" }],
+    technical: "sanction media_count created_at"
+  },
   restrictions: {
     purpose: "The sanctions in force for each account, derived by triggers.",
     bound: "perAccount",

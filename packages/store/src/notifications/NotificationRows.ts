@@ -112,6 +112,7 @@ const hearsSender = (has: OwnerHas): string => `(NOT is_remote(n.account)
     hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)
   }))`
 
+const ofGroupRoles = (["group.owner", "group.moderator"] as const).map(Notification.numberOf).join(", ")
 const alwaysShown = Notification.kindsWith("isAlwaysShown").map(Notification.numberOf).join(", ")
 
 /**
@@ -126,6 +127,7 @@ const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string =>
     THEN shows_staff_notification(n.account, ${Notification.numberOf("admin.sign_up")}::smallint, 0, n.from_account)
   WHEN n.kind = ${Notification.numberOf("scheduled_status.failure")}
     THEN ${hasRow("scheduled_posts", "id = -n.object AND attempt_at IS NULL")}
+  WHEN n.kind IN (${ofGroupRoles}) THEN shows_group_role(n.account, -n.object)
   WHEN n.kind >= ${Notification.numberOf("group.invitation")} THEN shows_own_notification(n.account, n.kind, -n.object)
   WHEN n.object < 0 THEN shows_staff_notification(n.account, n.kind, -n.object, n.from_account)
   ELSE (n.account = n.from_account OR ${hearsSender(has)}) AND ${objectCondition} END`

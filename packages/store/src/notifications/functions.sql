@@ -169,7 +169,8 @@ BEGIN
   RETURN NULL;
 END $$;
 CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW
-  WHEN (NOT new.withdrawn AND new.kind >= :notification.group.invitation AND new.kind <= :notification.group.post_removal
+  WHEN (NOT new.withdrawn AND (new.kind >= :notification.group.invitation AND new.kind <= :notification.group.post_removal
+      OR new.kind = :notification.group.owner OR new.kind = :notification.group.moderator)
     AND new.created_at > (now() - '7 days'::interval))
   EXECUTE FUNCTION notify_of_group_event();
 
@@ -186,6 +187,16 @@ BEGIN
       AND (e.sender = e.group_id OR hears(receiver, e.sender))
       AND (e.kind <> :notification.group.request OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = receiver)
         AND EXISTS (SELECT FROM follows WHERE follower = receiver AND followee = e.group_id AND active)));
+END $$;
+
+-- Whether a notification of a role in a group is still shown: its reader has that role. This is no part of
+-- shows_own_notification, since fronts of 0.11 call that function too, and do not know these kinds.
+CREATE FUNCTION shows_group_role(receiver bigint, subject bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+BEGIN
+  RETURN EXISTS (
+    SELECT FROM group_events e JOIN authors g ON g.account = e.group_id AND NOT g.disabled
+    JOIN group_roles r ON r.group_id = e.group_id AND r.account = receiver
+    WHERE e.id = subject AND (r.role = 'owner') = (e.kind = :notification.group.owner) AND NOT silences_group(receiver, e.group_id));
 END $$;
 
 -- Notifies this datacenter's members of an important post. A notification that somebody has of it already comes again

@@ -17,6 +17,7 @@ import { detachedMinutes, unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import * as KeptPosts from "../moderation/sanctions/KeptPosts.ts"
 import { notifyReposters } from "../notifications/Fanouts.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { holdEdited } from "../notifications/SafetyModes.ts"
@@ -256,7 +257,10 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, 
         WHERE ${isModerated}
       ), ${deleteReferences(sql)}
       ${insertOutboxRow(sql, taskKinds.Removed, changeKinds.delete, removalPayload)}`
-    return queued && { post: yield* postById(sql, id), outboxId: queued.outboxId }
+    if (queued === undefined) return undefined
+    const post = yield* postById(sql, id)
+    if (isModerated) yield* KeptPosts.keep(sql, post)
+    return { post, outboxId: queued.outboxId }
   })
 
 /** Maximum number of reposts that a delete removes at once. Sweep.ts removes the rest, which stay hidden meanwhile. */

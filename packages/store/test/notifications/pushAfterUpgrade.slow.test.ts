@@ -18,7 +18,7 @@ it.live(
         "INSERT INTO accounts (id, shard, username, username_key) VALUES (7, 1, 'bob', 'bob')",
         "INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes) VALUES ('phone', '', '', '{}', '')",
         `INSERT INTO oauth_tokens (token_hash, app_id, account, scopes, created_at)
-       SELECT client_id || ' ' || alerts, id, 7, 'push', now() FROM oauth_apps, unnest(ARRAY['{10}', '{8,10}']) alerts`,
+       SELECT client_id || ' ' || alerts, id, 7, 'push', now() FROM oauth_apps, unnest(ARRAY['{10}', '{8,10}', '{15}']) alerts`,
         `INSERT INTO push_subscriptions
          (token_hash, account, endpoint, p256dh, auth, standard, server_key, alerts, policy, language)
        SELECT token_hash, 7, token_hash, '', '', true, '', split_part(token_hash, ' ', 2)::smallint[], 'all', 'en'
@@ -41,7 +41,15 @@ it.live(
       assert.deepStrictEqual(found, {
         "phone {10}": ["moderation_warning"],
         "phone {8,10}": ["admin.report", "moderation_warning"],
+        "phone {15}": ["group.approval"],
         "web {10}": ofMember,
+        "web {15}": [
+          ...ofMember.filter((kind) => kind !== "moderation_warning"),
+          "group.approval",
+          "group.moderator",
+          "group.owner"
+        ]
+          .toSorted(),
         "web {8,10}": ["admin.appeal", "admin.report", ...ofMember]
       })
     }).pipe(Effect.provide(makeOperatorLayer())),

@@ -4,15 +4,17 @@ import type { ReactNode } from "react"
 import { useAccountItems } from "../accounts/AccountActions.tsx"
 import { removeWhere } from "../api/Cache.ts"
 import { home } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { ask } from "../parts/Ask.tsx"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame, MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
-import { type Group, groupOf, isMember, pathOfGroup } from "./Group.ts"
+import { type Group, groupOf, isMember, moderates, pathOfGroup } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { useChange } from "./useChange.ts"
+import { useLinkWarning, withWarning } from "./useJoinLink.ts"
 
 /** These items of a person's menu are about following, which a group's page does in its own words. */
 const notForGroups: ReadonlySet<string> = new Set(["notify", "reposts", "feature", "note"])
@@ -23,13 +25,19 @@ export default function GroupMenu({ group, ...frame }: MenuFrame & { readonly gr
   const queries = useQueryClient()
   const change = useChange(group)
   const others = useAccountItems(group).filter(({ id }) => !notForGroups.has(id))
+  const me = useMe()
+  const { isLoading, warningFor } = useLinkWarning(group, moderates(group))
   // The menu opens when it is complete, so that nothing moves below the pointer.
-  if (group.membership !== null && others.length === 0) return null
+  if (isLoading || (group.membership !== null && others.length === 0)) return null
   const copy = async (): Promise<void> => navigator.clipboard.writeText(location.origin + pathOfGroup(group))
   const leave = async (): Promise<void> => {
     if (await change("POST", "/leave")) removeWhere(queries, (post) => groupOf(post)?.id === group.id, home)
   }
-  const question = { text: texts.leaveQuestion(nameOf(group)), yes: texts.leave, no: words.cancel }
+  const question = {
+    text: withWarning(texts.leaveQuestion(nameOf(group)), warningFor(me?.id)),
+    yes: texts.leave,
+    no: words.cancel
+  }
   const items: ReadonlyArray<MenuItem> = [
     {
       id: "copy",

@@ -17,6 +17,7 @@ import { membersQuery } from "./DirectoryQueries.ts"
 import type { Group, Member } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { useChange } from "./useChange.ts"
+import { useLinkWarning, withWarning } from "./useJoinLink.ts"
 
 interface MembersProps {
   readonly group: Group
@@ -24,7 +25,13 @@ interface MembersProps {
   readonly rank: GroupRole | "staff"
 }
 
-const Row = ({ group, member, rank }: MembersProps & { readonly member: Member }): ReactNode => {
+interface RowProps extends MembersProps {
+  readonly member: Member
+  /** Set if the join link ends with this member's role. */
+  readonly warning: string | undefined
+}
+
+const Row = ({ group, member, rank, warning }: RowProps): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const change = useChange(group)
@@ -37,10 +44,19 @@ const Row = ({ group, member, rank }: MembersProps & { readonly member: Member }
     const label = texts.appoint[role]
     const run = (): void => void change("PUT", `/members/${id}`, { role })
     const icon = role === "member" ? "user" : "shield"
-    return { id: role, icon, label, run: role === "owner" ? asking(texts.ownerQuestion(name), label, run) : run }
+    const question = { owner: texts.ownerQuestion(name), moderator: undefined, member: warning }[role]
+    return { id: role, icon, label, run: question === undefined ? run : asking(question, label, run) }
   }
-  const remove = asking(texts.removeQuestion(name), texts.remove, () => change("DELETE", `/members/${id}`))
-  const ban = asking(texts.banQuestion(name), texts.ban, () => change("POST", "/bans", { accountId: id }))
+  const remove = asking(
+    withWarning(texts.removeQuestion(name), warning),
+    texts.remove,
+    () => change("DELETE", `/members/${id}`)
+  )
+  const ban = asking(
+    withWarning(texts.banQuestion(name), warning),
+    texts.ban,
+    () => change("POST", "/bans", { accountId: id })
+  )
   const removals: ReadonlyArray<MenuItem> = [
     { id: "remove", icon: "minus", label: texts.remove, isDangerous: true, run: remove },
     { id: "ban", icon: "prohibit", label: texts.ban, isDangerous: true, run: ban }
@@ -66,9 +82,10 @@ const Row = ({ group, member, rank }: MembersProps & { readonly member: Member }
 export const Members = (props: MembersProps): ReactNode => {
   const texts = useGroupTexts()
   const query = useInfiniteQuery(membersQuery(useApi(), props.group.id))
+  const { warningFor } = useLinkWarning(props.group, props.rank !== "member")
   return (
     <PagedList query={query} empty={<Empty title={texts.memberCount(0)} />}>
-      {(member) => <Row key={member.id} {...props} member={member} />}
+      {(member) => <Row key={member.id} {...props} member={member} warning={warningFor(member.id)} />}
     </PagedList>
   )
 }

@@ -81,6 +81,10 @@ export const groups = async ({ ann, bob, cat, dan, eve, fay, max, members, olga,
   for (const part of ["members", "invitations", "bans"]) await bob.vary(`${path}/${part}`, paging)
   const types = groupKinds.map((kind) => `types[]=${kind}`).join("&")
   for (const person of [ann, dan, fay]) await person(`GET v1/notifications?${types}`)
+  for (const role of ["moderator", "owner", "member"]) {
+    await bob(`PUT ${path}/members/${idOf(ann)}`, { role })
+    await ann(`GET v1/notifications?${types}`)
+  }
   await cat.vary(`${path}/timeline`, ...ofProfile)
   await members(`GET ${path}/timeline?tagged=lake`)
   await olga.vary(`x/admin/groups/${id}/timeline`, ...ofProfile)

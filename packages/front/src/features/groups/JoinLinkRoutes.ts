@@ -44,6 +44,10 @@ const LinkAnswer = Output.object({
     code: Output.Text,
     url: Output.Url,
     uses: Output.Count,
+    depends_on: Output.about(
+      Output.orNull(Output.object({ id: Output.Id, username: Output.orNull(Output.Text) })),
+      "Its maker, with whose role in the group it stops working. Null if the maker is on the server's staff"
+    ),
     newcomers: Output.about(
       Output.oneOf([...new Set(Object.values(newcomers))]),
       "Whether people without an account can sign up with it: at once, after the staff's approval, or not"
@@ -53,10 +57,13 @@ const LinkAnswer = Output.object({
 
 const answerOf = ({ settings }: Needs, link: Invitation | undefined) => {
   if (link === undefined) return Answer.json({ link: null })
-  const { code, uses } = link
+  const { account, code, makerRole, username, uses } = link
+  const depends_on = makerRole === "none" ? { id: String(account), username } : null
   const applicant = { isInvited: Joining.invitesToServer(settings, link), isVouchedFor: false, network: undefined }
   const verdict = SignUp.verdictOf(Joining.modeOf(settings), applicant)
-  return Answer.json({ link: { code, url: InvitationLink.urlOf(settings, code), uses, newcomers: newcomers[verdict] } })
+  return Answer.json({
+    link: { code, url: InvitationLink.urlOf(settings, code), uses, depends_on, newcomers: newcomers[verdict] }
+  })
 }
 
 /** `subject` is for the staff's log. There are several links if moderators have made them at the same moment. */

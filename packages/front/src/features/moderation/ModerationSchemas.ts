@@ -68,11 +68,17 @@ export const Sanction = entity("Sanction", "A warning or a restriction of an acc
     id: Id,
     created_at: Time,
     deleted: Flag,
-    text: about(Text, "Only their author gets the text of posts that are not public"),
+    text: about(
+      Text,
+      "Only their author gets the text of posts that are not public. The staff gets the kept text of a post that it has deleted"
+    ),
     media_count: Count
   })),
   by: about(optional(orNull(Id)), "Only for the staff. Null for an operator"),
-  report_id: about(optional(orNull(Id)), "Only for the staff")
+  by_username: about(optional(orNull(Text)), "Only for the staff"),
+  reason: about(optional(Text), "Only for the staff: the reason that was written for the log"),
+  report_id: about(optional(orNull(Id)), "Only for the staff: the cited report, or else the last report of its posts"),
+  batch_id: about(optional(orNull(Id)), "Only for the staff: the batch that has imposed it")
 }))
 
 export const LogEntry = entity("LogEntry", "An action of the staff", () => ({

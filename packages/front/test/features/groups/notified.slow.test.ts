@@ -67,10 +67,12 @@ it.live("each side hears of a request, an approval, a deleted post and a removal
       yield* group.ok(ann, "POST", "/join")
       assert.deepStrictEqual([Groups.idsOf(yield* list(teacher)), yield* push.titles], [[first.id], []])
       yield* group.ok(aide, "POST", `/requests/${ann.id}/reject`)
-      for (const one of [teacher, aide, ann]) yield* hears(one)
+      for (const one of [teacher, ann]) yield* hears(one)
+      yield* hears(aide, "group.moderator class")
       for (const one of [ann, ben]) yield* group.ok(one, "POST", "/join")
       assert.deepStrictEqual(yield* push.titles, ["teacher: ann asked to join 7b", "teacher: ben asked to join 7b"])
-      for (const one of [teacher, aide]) yield* hears(one, "group.request ann", "group.request ben")
+      yield* hears(teacher, "group.request ann", "group.request ben")
+      yield* hears(aide, "group.moderator class", "group.request ann", "group.request ben")
 
       // An app of Mastodon gets a sentence if it can show one, and else nothing. Neither does an earlier front.
       assert.isEmpty(yield* api(teacher, "GET", "v1/notifications"))
@@ -88,7 +90,7 @@ it.live("each side hears of a request, an approval, a deleted post and a removal
       )
 
       yield* api(aide, "POST", `v1/accounts/${ben.id}/mute`)
-      yield* hears(aide, "group.request ann")
+      yield* hears(aide, "group.moderator class", "group.request ann")
       yield* group.ok(teacher, "PUT", `/members/${aide.id}`, { role: "member" })
       yield* hears(aide)
 
@@ -118,6 +120,44 @@ it.live("each side hears of a request, an approval, a deleted post and a removal
       const left = Effect.andThen(sweep({ notificationDays: 0 }), sql`SELECT 1 FROM group_events`)
       yield* eventually(left, (rows) => rows.length === 0)
     })), { settings }))
+
+it.live("whoever is given a role, or takes over from a suspended owner, hears of it while they have that role", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const { hears, list } = toolsFor(client)
+      const mona = yield* member(client, sql, "mona", "moderator")
+      const [founder, ann] = yield* Effect.forEach(["founder", "ann"], client.signUp)
+      const group = yield* Groups.make(client, founder, "club")
+      yield* group.add(ann)
+      const appoint = (who: Someone, role: string) => group.ok(founder, "PUT", `/members/${who.id}`, { role })
+      yield* mona.act(founder, "action", { type: "suspend" })
+      yield* hears(ann, "group.owner club")
+      yield* mona.act(founder, "unsuspend")
+      yield* hears(ann)
+
+      yield* appoint(ann, "moderator")
+      yield* hears(ann, "group.moderator club")
+      yield* appoint(ann, "owner")
+      yield* hears(ann, "group.owner club")
+      const [first] = yield* list(ann)
+      yield* appoint(ann, "owner")
+      assert.deepStrictEqual(Groups.idsOf(yield* list(ann)), [first.id], "the same role again is no news")
+      assert.isEmpty(
+        yield* sql`SELECT FROM notifications WHERE account = ${
+          BigInt(ann.id)
+        } AND shows_own_notification(account, kind, -object)`,
+        "a front of 0.11 gets none of them"
+      )
+
+      const { link } = yield* group.ok(founder, "POST", "/link")
+      assert.deepStrictEqual(link.depends_on, { id: founder.id, username: "founder" })
+      yield* appoint(founder, "moderator")
+      yield* hears(founder, "sanction.lift founder")
+      yield* group.ok(ann, "DELETE", "/link")
+      assert.isNull((yield* group.ok(mona, "POST", "/link")).link.depends_on)
+    })
+  ))
 
 it.live("an invitation passes blocks, mutes and the policy, and a reporter hears of the decision", () =>
   withFront((client) =>

@@ -62,6 +62,7 @@ it.live("finds people by what they share, and spares established ones and owners
       assert.deepStrictEqual(yield* mona.get(`${admin}/accounts/selection?max_id=${two.id}`), {
         account_ids: [one.id],
         spared_ids: [host.id, old.id],
+        admitted_ids: [],
         more: false
       })
     })
@@ -130,6 +131,35 @@ it.live("a batch respects roles, is undone without touching other decisions, and
     })
   ))
 
+it.live("each action of a batch keeps its own person, time and reason, and an account names its batches", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const { batches } = yield* SanctionStore
+      const [mona, adam] = yield* Effect.forEach(["mona", "adam"], (name) => Staff.member(client, sql, name, "admin"))
+      const [one, two] = yield* Effect.forEach(["one", "two"], client.signUp)
+      const run = ({ token }, path, json) =>
+        Effect.tap(
+          client.ok("POST", `${admin}/${path}`, { token, json }),
+          Effect.repeat(batches.processSlice(2), { until: (changed) => changed === undefined })
+        )
+      const suspend = ({ id }, reason) => run(mona, "batches", { action: "suspend", account_ids: [id], reason })
+      const [first, second] = [yield* suspend(one, "A wave"), yield* suspend(two, "Another wave")]
+      assert.include(first, { action_at: first.created_at, action_reason: "A wave", created_by_username: "mona" })
+      const undone = yield* run(adam, `batches/${first.id}/undo`, { reason: "A school class" })
+      yield* run(adam, `batches/${second.id}/undo`, {})
+      assert.isAbove(Date.parse(undone.action_at), Date.parse(second.created_at))
+
+      const [listed, ...others] = yield* mona.get(`${admin}/batches?account_id=${one.id}`)
+      assert.isEmpty(others)
+      assert.include(listed, { created_by_username: "mona", created_at: first.created_at, reason: "A wave" })
+      assert.include(listed, { by_username: "adam", action_at: undone.action_at, action_reason: "A school class" })
+      assert.include(yield* mona.get(`${admin}/batches/${second.id}`), { action_reason: "" })
+      const [sanction] = yield* adam.get(`${admin}/accounts/${one.id}/sanctions`)
+      assert.include(sanction, { batch_id: first.id, by_username: "mona", reason: "A wave" })
+    })
+  ))
+
 it.live("a sanction resolves all reports about its account only on request", () =>
   withFront((client) =>
     Effect.gen(function*() {
@@ -156,7 +186,10 @@ it.live("selects new accounts however they got in, and keeps who was rejected fo
         yield* Effect.repeat(batches.processSlice(2), { until: (changed) => changed === undefined })
         return body
       })
-      const [invited, vouched, made] = yield* Effect.forEach(["invited", "vouched", "made"], client.signUp)
+      const [stranger, invited, vouched, made] = yield* Effect.forEach(
+        ["stranger", "invited", "vouched", "made"],
+        client.signUp
+      )
       yield* sql`UPDATE sign_ups SET invited_by = ${BigInt(owner.id)} WHERE username = 'invited'`
       yield* sql`UPDATE sign_ups SET vouched = true WHERE username = 'vouched'`
       yield* sql`DELETE FROM sign_ups WHERE username = 'made'`
@@ -166,10 +199,13 @@ it.live("selects new accounts however they got in, and keeps who was rejected fo
       const [ida, spam, approved] = yield* get("accounts/search?status=pending")
       yield* run("approve", [approved])
       assert.deepStrictEqual(yield* get("accounts/selection"), {
-        account_ids: idsOf([approved, made, vouched, invited]),
+        account_ids: idsOf([approved, made, vouched, invited, stranger]),
         spared_ids: [],
+        admitted_ids: idsOf([approved, made, vouched, invited]),
         more: false
       })
+      const found = yield* get("accounts/search?status=active")
+      assert.deepStrictEqual(found.slice(0, 5).map(({ admitted }) => admitted), [true, true, true, true, false])
 
       const { id } = yield* run("reject", [ida, spam, approved])
       yield* drain(sql, "account_removals")

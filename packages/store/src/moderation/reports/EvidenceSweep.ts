@@ -14,6 +14,14 @@ const filesPerStep = 500
 
 type Step = Effect.Effect<number, SqlError.SqlError>
 
+/** The owner's option for how long kept content lasts. */
+export const evidenceDays = (sql: SqlClient.SqlClient): Effect.Effect<number, SqlError.SqlError> =>
+  Effect.map(
+    sql<Record<string, unknown>>`
+      SELECT value AS report_evidence_days FROM server_options WHERE name = 'report_evidence_days'`,
+    ([stored = {}]) => Options.ofStored(stored).report_evidence_days
+  )
+
 /** Adds the copies that reports need. A repeated sweep gets the same keys. */
 export const withCopies = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, expired: ReadonlyArray<ExpiredMedia>) {
   if (expired.length === 0) return expired
@@ -34,9 +42,7 @@ export const withCopies = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, 
  * It looks at the reports whose time ran out in the last hour, and at a slice of the others.
  */
 const eraseDue = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: Statement.Fragment) {
-  const [stored = {}] = yield* sql<Record<string, unknown>>`
-    SELECT value AS report_evidence_days FROM server_options WHERE name = 'report_evidence_days'`
-  const days = Options.ofStored(stored).report_evidence_days
+  const days = yield* evidenceDays(sql)
   const until = sql`now() - ${days}::int * interval '1 day'`
   const due = yield* sql<{ id: bigint; isOrphan: boolean }>`
     SELECT r.id, o."isOrphan" FROM reports r CROSS JOIN LATERAL (

@@ -34,6 +34,12 @@ export const isAmongAccountsOf = (sql: SqlClient.SqlClient, app: bigint): Statem
   EXISTS ${byAccount(sql, app, "r.reporter")} AND EXISTS ${byAccount(sql, app, "r.target")}
   AND NOT EXISTS (SELECT FROM account_roles o WHERE o.account IN (r.reporter, r.target) AND o.role <> 'none')`
 
+/** A subquery for the last report of a sanction's posts, among the 1,000 reports about the account before the sanction. */
+export const newestReportOf = (sanction: string): string => `(
+  SELECT max(id) FROM (
+    SELECT id, posts FROM reports WHERE target = ${sanction}.account AND id < ${sanction}.id ORDER BY id DESC LIMIT 1000
+  ) earlier WHERE earlier.posts && ${sanction}.posts)`
+
 /** `where` may name the report `r` and its assignment `s`. */
 export const reportsWhere = (
   sql: SqlClient.SqlClient,

@@ -16,10 +16,13 @@ import * as NewcomerReviews from "../../signUp/NewcomerReviews.ts"
 import * as BatchRows from "../batches/BatchRows.ts"
 import type { AppAudit, AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
+import * as Backgrounds from "./Backgrounds.ts"
 import type { Grounds, NewSanction } from "./SanctionWrites.ts"
 import * as SanctionWrites from "./SanctionWrites.ts"
 
 export type { Batch } from "../batches/BatchRows.ts"
+
+export type { Background } from "./Backgrounds.ts"
 
 export type { NewSanction } from "./SanctionWrites.ts"
 
@@ -145,6 +148,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       suspensionByApp,
       /** In any order, without unknown ones. */
       byIds: (ids: ReadonlyArray<bigint>): Sql<ReadonlyArray<Sanction>> => select(sql`s.id = ANY(${int8s(ids)})`),
+      /** Only for the staff, and never for the person who has the sanction. */
+      backgroundsOf: (ids: ReadonlyArray<bigint>) => Backgrounds.of(sql, ids),
       /** Returns false if the sanction is no longer active, or has an appeal already. */
       appeal: (id: bigint, text: string) =>
         Effect.map(

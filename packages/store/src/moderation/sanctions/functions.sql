@@ -68,10 +68,11 @@ CREATE FUNCTION account_enabled() RETURNS trigger LANGUAGE plpgsql AS $$
 CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW
   WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
 
--- Deletes the sanctions, appeals and role of a deleted account.
+-- Deletes the sanctions, appeals, kept texts and role of a deleted account.
 CREATE FUNCTION account_record_erased() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      DELETE FROM appeals WHERE sanction IN (SELECT id FROM sanctions WHERE account = OLD.id);
+     DELETE FROM sanction_posts WHERE sanction IN (SELECT id FROM sanctions WHERE account = OLD.id);
      DELETE FROM sanctions WHERE account = OLD.id;
      DELETE FROM account_roles WHERE account = OLD.id;
      RETURN NULL;

@@ -18,7 +18,21 @@ interface SanctionCardProps {
 export const SanctionCard = ({ children, header, sanction }: SanctionCardProps): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const { code } = useLocale()
-  const { action, active, appeal, createdAt, endsAt, liftedAt, posts, reportId, rules, text } = sanction
+  const {
+    action,
+    active,
+    appeal,
+    batchId,
+    byUsername,
+    createdAt,
+    endsAt,
+    liftedAt,
+    posts,
+    reason,
+    reportId,
+    rules,
+    text
+  } = sanction
   const timeOf = (time: string): string => Times.full(Date.parse(time), code)
   const term = endsAt === null ? texts.forGood : texts.until(timeOf(endsAt))
   // A warning or a deleted post restricts nothing, so "no end date" would only alarm.
@@ -30,7 +44,15 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
         <strong>{texts.kinds[action].title}</strong>
         {hasTerm && <span className="tag">{active ? term : liftedAt === null ? texts.ended : texts.lifted}</span>}
       </p>
-      <p className="quiet">{timeOf(createdAt)}</p>
+      <p className="quiet">
+        {timeOf(createdAt)}
+        {byUsername && (
+          <>
+            {" · "}
+            <bdi>@{byUsername}</bdi>
+          </>
+        )}
+      </p>
       {active && <p>{texts.kinds[action].effect}</p>}
       {text !== "" && <blockquote dir="auto">{text}</blockquote>}
       {rules.length > 0 && (
@@ -48,7 +70,14 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
           {mediaCount > 0 && <p className="quiet">{texts.attachments(mediaCount.toLocaleString(code))}</p>}
         </div>
       ))}
+      {reason && (
+        <>
+          <p className="quiet">{texts.loggedReason}</p>
+          <blockquote dir="auto">{reason}</blockquote>
+        </>
+      )}
       {reportId && <a href={`/admin/reports/${reportId}`}>{texts.report}</a>}
+      {batchId && <a href={`/admin/batches?account_id=${sanction.targetAccount.id}`}>{texts.byBatch}</a>}
       {appeal !== null && (
         <>
           <p>

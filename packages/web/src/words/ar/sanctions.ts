@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/ar"
 export const sanctions = {
   ...shared,
   hint: "التحذيرات والعقوبات والطعون",
+  loggedReason: "السبب في السجل",
+  byBatch: "فُرضت بإجراء جماعي",
   report: "البلاغ",
   sanctions: "العقوبات",
   sanction: "تحذير أو تقييد",

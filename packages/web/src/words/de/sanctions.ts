@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/de"
 export const sanctions = {
   ...shared,
   hint: "Verwarnungen, Sanktionen und Einsprüche",
+  loggedReason: "Grund im Protokoll",
+  byBatch: "Durch eine Sammelaktion verhängt",
   report: "Meldung",
   sanctions: "Sanktionen",
   sanction: "Verwarnen oder einschränken",

@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/en"
 export const sanctions = {
   ...shared,
   hint: "Warnings, sanctions and appeals",
+  loggedReason: "Reason in the log",
+  byBatch: "Imposed by a batch",
   report: "Report",
   sanctions: "Sanctions",
   sanction: "Warn or restrict",

@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/es"
 export const sanctions = {
   ...shared,
   hint: "Advertencias, sanciones y apelaciones",
+  loggedReason: "Motivo en el registro",
+  byBatch: "Impuesta por un lote",
   report: "Denuncia",
   sanctions: "Sanciones",
   sanction: "Advertir o restringir",

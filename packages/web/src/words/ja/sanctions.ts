@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/ja"
 export const sanctions = {
   ...shared,
   hint: "警告、処分、異議申し立て",
+  loggedReason: "操作履歴に残された理由",
+  byBatch: "一括操作による措置",
   report: "通報",
   sanctions: "処分",
   sanction: "警告・処分",

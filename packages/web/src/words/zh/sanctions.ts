@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/zh"
 export const sanctions = {
   ...shared,
   hint: "警告、处罚和申诉",
+  loggedReason: "日志中的原因",
+  byBatch: "由批量操作执行",
   report: "举报",
   sanctions: "处罚",
   sanction: "警告或处罚",

@@ -24,8 +24,6 @@ export interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "se
   readonly sanctions: SanctionStore["Service"]
 }
 
-type Entity<A> = (...given: Parameters<typeof SanctionJson.own>) => A
-
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeText = Input.decoder(Schema.Struct({ text: Input.Text }))
 const decodeAppeals = Input.decoder(Schema.Struct({
@@ -39,40 +37,33 @@ const sanctionOf = (deps: Needs, id: string) =>
     return yield* found(sanction)
   })
 
-const listOf = <A extends object>(
-  deps: Needs,
-  sanctions: ReadonlyArray<Sanction>,
-  entity: Entity<A>,
-  reader: AccountId
-) =>
-  Effect.flatMap(
-    SanctionPosts.load(deps, sanctions, reader),
-    (postsOf) =>
-      SanctionJson.list(deps, sanctions, (one, ...rest) => ({ ...entity(one, ...rest), posts: postsOf(one) }))
-  )
+/** The reader has the sanctions, or is on the staff. The staff sees its own sanctions as anybody else does. */
+const listOf = Effect.fnUntraced(function*(deps: Needs, sanctions: ReadonlyArray<Sanction>, reader: AccountId) {
+  const postsOf = yield* SanctionPosts.load(deps, sanctions, reader)
+  const ofOthers = sanctions.flatMap(({ account, id }) => account === reader ? [] : [id])
+  const backgrounds = ofOthers.length === 0 ? undefined : yield* deps.sanctions.backgroundsOf(ofOthers)
+  return yield* SanctionJson.list(deps, sanctions, (one, ...rest) => {
+    const background = backgrounds?.get(one.id)
+    const entity = background ? SanctionJson.forStaff(one, ...rest, background) : SanctionJson.own(one, ...rest)
+    return { ...entity, posts: postsOf(one, background?.kept) }
+  })
+})
 
-const page = <A extends object>(
-  deps: Needs,
-  request: Request,
-  sanctions: ReadonlyArray<Sanction>,
-  entity: Entity<A>,
-  reader: AccountId
-) =>
+const page = (deps: Needs, request: Request, sanctions: ReadonlyArray<Sanction>, reader: AccountId) =>
   Effect.map(
-    listOf(deps, sanctions, entity, reader),
+    listOf(deps, sanctions, reader),
     (list) => ({ ...Answer.json(list), link: linkOf(deps, request, sanctions) })
   )
 
 const pageOfAccount = (deps: Needs, request: Request, account: AccountId, reader: AccountId) =>
   Effect.gen(function*() {
     const query = Input.cursorQuery(yield* decodePage(request.fields))
-    const entity = account === reader ? SanctionJson.own : SanctionJson.forStaff
-    return yield* page(deps, request, yield* deps.sanctions.ofAccount(account, query), entity, reader)
+    return yield* page(deps, request, yield* deps.sanctions.ofAccount(account, query), reader)
   })
 
-const current = <A extends object>(deps: Needs, id: string, entity: Entity<A>, reader: AccountId) =>
+const current = (deps: Needs, id: string, reader: AccountId) =>
   Effect.gen(function*() {
-    const [one] = yield* listOf(deps, [yield* sanctionOf(deps, id)], entity, reader)
+    const [one] = yield* listOf(deps, [yield* sanctionOf(deps, id)], reader)
     return Answer.json(yield* found(one))
   })
 
@@ -112,7 +103,7 @@ const forPeople = (deps: Needs): ReadonlyArray<Route> => [
     personal("POST", "/api/x/sanctions/:id/appeal", "write:accounts", (request, me) =>
       Effect.gen(function*() {
         yield* appeal(deps, me.id, request.params[0]!, (yield* decodeText(request.fields)).text)
-        return yield* current(deps, request.params[0]!, SanctionJson.own, me.id)
+        return yield* current(deps, request.params[0]!, me.id)
       })),
     {
       summary: "Appeal against an active sanction, once. It also works while I am suspended or frozen",
@@ -141,7 +132,7 @@ const decide = (deps: Needs, verb: "approve" | "reject") =>
         return yield* refuse("This sanction has no pending appeal", "conflict")
       }
       yield* AccountChanges.access(deps, row)
-      return yield* current(deps, request.params[0]!, SanctionJson.forStaff, me.id)
+      return yield* current(deps, request.params[0]!, me.id)
     }))
 
 const forStaff = (deps: Needs): ReadonlyArray<Route> => [
@@ -170,13 +161,7 @@ const forStaff = (deps: Needs): ReadonlyArray<Route> => [
     Effect.gen(function*() {
       const { state = "pending", ...bounds } = yield* decodeAppeals(request.fields)
       const sanctions = yield* deps.sanctions.appealed(state, Input.cursorQuery(bounds))
-      return yield* page(
-        deps,
-        request,
-        sanctions,
-        (one, ...rest) => (one.account === me.id ? SanctionJson.own : SanctionJson.forStaff)(one, ...rest),
-        me.id
-      )
+      return yield* page(deps, request, sanctions, me.id)
     })),
   decide(deps, "approve"),
   decide(deps, "reject")

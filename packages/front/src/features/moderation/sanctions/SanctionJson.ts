@@ -1,6 +1,6 @@
 /** Renders sanctions. The person who has one learns neither who imposed it nor who reported them. */
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
+import type { Background, Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
@@ -28,11 +28,14 @@ export const own = (sanction: Sanction, target: AccountRow, addresses: Addresses
   active: sanction.isActive
 })
 
-export const forStaff = (sanction: Sanction, target: AccountRow, addresses: Addresses) => ({
+export const forStaff = (sanction: Sanction, target: AccountRow, addresses: Addresses, background: Background) => ({
   ...own(sanction, target, addresses),
   target_account: AccountJson.whole(target, addresses),
   by: sanction.by === null ? null : String(sanction.by),
-  report_id: sanction.report === null ? null : String(sanction.report)
+  by_username: background.byUsername,
+  reason: background.reason,
+  report_id: background.report === null ? null : String(background.report),
+  batch_id: background.batch === null ? null : String(background.batch)
 })
 
 /** Leaves out sanctions whose account is unknown here. */

@@ -116,6 +116,8 @@ export const groups: AreaTexts["groups"] = {
     "group.invitation": (group, who) => `دعوة من ${who} إلى ${group}`,
     "group.request": (group, who) => `طلب من ${who} للانضمام إلى ${group}`,
     "group.approval": (group) => `تم قبول طلب انضمامك إلى ${group}`,
+    "group.owner": (group) => `أصبحت مالكًا لمجموعة ${group}`,
+    "group.moderator": (group) => `أصبحت مشرفًا في ${group}`,
     "group.removal": (group) => `تمت إزالتك من ${group}`,
     "group.post_removal": (group) => `حذف أحد المشرفين منشورك في ${group}`
   },
@@ -150,6 +152,9 @@ export const groups: AreaTexts["groups"] = {
       refused: "يمكن لكل من لديه الرابط وحساب هنا الانضمام. الرابط لا ينشئ حسابات."
     },
     end: "إيقاف الرابط",
+    dependsOn: (name) => `يعمل فقط ما دام ${name} مشرفًا أو مالكًا في هذه المجموعة.`,
+    endsWithRole:
+      "سيتوقف عندئذٍ رابط الانضمام إلى المجموعة ورمز QR الخاص به، لأن الرابط ينتهي بانتهاء دور من أنشأه. يمكن لمشرف أو مالك آخر إنشاء رابط جديد.",
     endQuestion: "هل تريد إيقاف هذا الرابط؟ سيتوقف عن العمل هو ورمز QR الخاص به. يبقى من انضموا.",
     paused: "لا يعمل حاليًا",
     invalid: "لم يعد هذا الرابط يعمل",

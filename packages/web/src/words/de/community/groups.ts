@@ -97,6 +97,8 @@ export const groups: AreaTexts["groups"] = {
     "group.invitation": (group, who) => `${who} hat dich in ${group} eingeladen`,
     "group.request": (group, who, count) => `${who} ${count === 1 ? "möchte" : "möchten"} ${group} beitreten`,
     "group.approval": (group) => `Du wurdest in ${group} aufgenommen`,
+    "group.owner": (group) => `Du bist jetzt Inhaber von ${group}`,
+    "group.moderator": (group) => `Du moderierst jetzt ${group}`,
     "group.removal": (group) => `Du wurdest aus ${group} entfernt`,
     "group.post_removal": (group) => `Die Moderation hat deinen Beitrag in ${group} gelöscht`
   },
@@ -131,6 +133,9 @@ export const groups: AreaTexts["groups"] = {
       refused: "Wer ihn und ein Konto hier hat, kann beitreten. Er erstellt keine Konten."
     },
     end: "Link beenden",
+    dependsOn: (name) => `Er funktioniert nur, solange ${name} Moderator oder Inhaber dieser Gruppe ist.`,
+    endsWithRole:
+      "Der Beitrittslink der Gruppe und sein QR-Code funktionieren dann nicht mehr, denn der Link endet mit der Rolle der Person, die ihn erstellt hat. Andere Moderatoren oder Inhaber können einen neuen erstellen.",
     endQuestion: "Diesen Link beenden? Er und sein QR-Code funktionieren dann nicht mehr. Wer beigetreten ist, bleibt.",
     paused: "Funktioniert zurzeit nicht",
     invalid: "Dieser Link funktioniert nicht mehr",

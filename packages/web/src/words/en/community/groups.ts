@@ -95,6 +95,8 @@ export const groups = {
     "group.invitation": (group: string, who: string) => `${who} invited you to ${group}`,
     "group.request": (group: string, who: string, _count: number) => `${who} asked to join ${group}`,
     "group.approval": (group: string) => `Your request to join ${group} was approved`,
+    "group.owner": (group: string) => `You are now an owner of ${group}`,
+    "group.moderator": (group: string) => `You are now a moderator of ${group}`,
     "group.removal": (group: string) => `You were removed from ${group}`,
     "group.post_removal": (group: string) => `A moderator deleted your post in ${group}`
   },
@@ -129,6 +131,9 @@ export const groups = {
       refused: "Anyone who has it and an account here can join. It doesn’t create accounts."
     },
     end: "End link",
+    dependsOn: (name: string) => `It works only while ${name} is a moderator or an owner of this group.`,
+    endsWithRole:
+      "The group’s join link and its QR code then stop working, because the link ends with its maker’s role. Another moderator or owner can make a new one.",
     endQuestion: "End this link? It stops working, and so does its QR code. People who have joined stay.",
     paused: "Not working at the moment",
     invalid: "This link no longer works",

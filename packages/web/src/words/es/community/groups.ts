@@ -97,6 +97,8 @@ export const groups: AreaTexts["groups"] = {
     "group.invitation": (group, who) => `${who} te invitó a ${group}`,
     "group.request": (group, who, count) => `${who} ${count === 1 ? "pidió" : "pidieron"} unirse a ${group}`,
     "group.approval": (group) => `Se aprobó tu solicitud para unirte a ${group}`,
+    "group.owner": (group) => `Ahora eres propietario de ${group}`,
+    "group.moderator": (group) => `Ahora moderas ${group}`,
     "group.removal": (group) => `Te quitaron de ${group}`,
     "group.post_removal": (group) => `Un moderador eliminó tu publicación en ${group}`
   },
@@ -132,6 +134,9 @@ export const groups: AreaTexts["groups"] = {
       refused: "Quien lo tenga y ya tenga una cuenta aquí puede unirse. No crea cuentas."
     },
     end: "Desactivar enlace",
+    dependsOn: (name) => `Solo funciona mientras ${name} sea moderador o propietario de este grupo.`,
+    endsWithRole:
+      "El enlace para unirse al grupo y su código QR dejarán de funcionar, porque el enlace termina con el rol de quien lo creó. Otro moderador o propietario puede crear uno nuevo.",
     endQuestion:
       "¿Desactivar este enlace? Dejará de funcionar, igual que su código QR. Quienes ya se unieron se quedan.",
     paused: "No funciona por ahora",

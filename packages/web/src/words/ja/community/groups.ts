@@ -97,6 +97,8 @@ export const groups: AreaTexts["groups"] = {
     "group.invitation": (group, who) => `${who}があなたを${group}に招待しました`,
     "group.request": (group, who) => `${who}が${group}への参加をリクエストしました`,
     "group.approval": (group) => `${group}への参加が承認されました`,
+    "group.owner": (group) => `${group}のオーナーになりました`,
+    "group.moderator": (group) => `${group}のモデレーターになりました`,
     "group.removal": (group) => `${group}のメンバーから外されました`,
     "group.post_removal": (group) => `モデレーターが${group}でのあなたの投稿を削除しました`
   },
@@ -131,6 +133,9 @@ export const groups: AreaTexts["groups"] = {
       refused: "このサーバーのアカウントがある人は、リンクから参加できます。アカウントは作成できません。"
     },
     end: "リンクを無効にする",
+    dependsOn: (name) => `${name}がこのグループのモデレーターまたはオーナーである間だけ使えます。`,
+    endsWithRole:
+      "参加リンクは作成者の役割とともに無効になるため、リンクとQRコードが使えなくなります。ほかのモデレーターやオーナーが新しいリンクを作成できます。",
     endQuestion: "このリンクを無効にしますか？QRコードも使えなくなります。参加済みのメンバーはそのまま残ります。",
     paused: "現在は使えません",
     invalid: "このリンクは使えなくなりました",

@@ -96,6 +96,8 @@ export const groups: AreaTexts["groups"] = {
     "group.invitation": (group, who) => `${who} 邀请你加入 ${group}`,
     "group.request": (group, who) => `${who} 申请加入 ${group}`,
     "group.approval": (group) => `你加入 ${group} 的申请已获批准`,
+    "group.owner": (group) => `你已成为 ${group} 的群主`,
+    "group.moderator": (group) => `你已成为 ${group} 的版主`,
     "group.removal": (group) => `你已被移出 ${group}`,
     "group.post_removal": (group) => `版主删除了你在 ${group} 的帖子`
   },
@@ -130,6 +132,8 @@ export const groups: AreaTexts["groups"] = {
       refused: "持有链接且在本站已有账号的人可以加入。此链接不能创建账号。"
     },
     end: "停用链接",
+    dependsOn: (name) => `仅在 ${name} 担任本群组的版主或群主期间有效。`,
+    endsWithRole: "加入链接随创建者的角色一同失效，因此该链接及其二维码将无法使用。其他版主或群主可以创建新链接。",
     endQuestion: "停用此链接？链接及其二维码都将失效。已加入的成员不受影响。",
     paused: "暂时无法使用",
     invalid: "此链接已失效",

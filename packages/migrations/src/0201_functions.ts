@@ -5,6 +5,7 @@ import { SqlClient } from "effect/sql"
 const statements = [
   `SET LOCAL check_function_bodies = off`,
   `DROP TRIGGER IF EXISTS notify_of_log_entry ON moderation_log`,
+  `DROP TRIGGER IF EXISTS notify_of_group_event ON group_events`,
   `DROP TRIGGER IF EXISTS marked_post_edited ON posts`,
   `DROP TRIGGER IF EXISTS keep_app_ids ON webhook_deliveries`,
   `DROP TRIGGER IF EXISTS cached_notifications_unread ON markers`,
@@ -50,6 +51,17 @@ AS $function$
   SELECT m.machine::integer FROM machine_leases m WHERE m.holder = 'shared'
     AND NOT EXISTS (SELECT FROM machine_leases part WHERE part.machine = 1024 + m.machine * 16 OFFSET 0)
 $function$`,
+  `CREATE OR REPLACE FUNCTION account_record_erased()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     DELETE FROM appeals WHERE sanction IN (SELECT id FROM sanctions WHERE account = OLD.id);
+     DELETE FROM sanction_posts WHERE sanction IN (SELECT id FROM sanctions WHERE account = OLD.id);
+     DELETE FROM sanctions WHERE account = OLD.id;
+     DELETE FROM account_roles WHERE account = OLD.id;
+     RETURN NULL;
+   END $function$`,
   `CREATE OR REPLACE FUNCTION app_account_erased()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -593,6 +605,7 @@ BEGIN
   INSERT INTO group_roles AS r VALUES (target, heir, 'owner', 'member')
   ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner', former_role = coalesce(r.former_role, r.role);
   PERFORM settle_stand_ins(target);
+  PERFORM record_group_event(target, 27, heir, target);
   RETURN true;
 END $function$`,
   `CREATE OR REPLACE FUNCTION knows_newcomer(receiver bigint, other bigint)
@@ -1118,6 +1131,17 @@ BEGIN
     INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
   END IF;
 END $function$`,
+  `CREATE OR REPLACE FUNCTION shows_group_role(receiver bigint, subject bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (
+    SELECT FROM group_events e JOIN authors g ON g.account = e.group_id AND NOT g.disabled
+    JOIN group_roles r ON r.group_id = e.group_id AND r.account = receiver
+    WHERE e.id = subject AND (r.role = 'owner') = (e.kind = 27) AND NOT silences_group(receiver, e.group_id));
+END $function$`,
   `CREATE OR REPLACE FUNCTION shows_own_notification(receiver bigint, of_kind smallint, subject bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -1254,6 +1278,7 @@ END $function$`,
   `CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_receiver_changed('account')`,
   `CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text OR new.event = 'group.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids()`,
   `CREATE TRIGGER marked_post_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN ((new.parts -> 'commentOn'::text) IS NOT NULL OR (new.parts -> 'onlyMe'::text) IS NOT NULL) EXECUTE FUNCTION marked_post_edited()`,
+  `CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND (new.kind >= 13 AND new.kind <= 17 OR new.kind = 27 OR new.kind = 28) AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event()`,
   `CREATE TRIGGER notify_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_log_entry()`
 ]
 
