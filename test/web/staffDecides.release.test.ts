@@ -41,7 +41,6 @@ it("a batch spares the invited, its appeal clears the bell, and its undo keeps b
   await page.getByRole("heading", { name: "Batches with this account" }).waitFor()
   await page.locator(".entry:visible", { hasText: /A mistake.*@lena.*Suspended on.*@ada.*A wave/s }).waitFor()
   await isAccessible(page)
-  await page.screenshot({ path: "/tmp/staff/person.png" })
   await Promise.all([close(), ada.close()])
 })
 
@@ -57,10 +56,15 @@ it("a founder is warned that her join link ends with her role, and the new owner
   await page.getByRole("button", { name: /^Options for Marta/ }).click()
   await choose(page, "Make a regular member")
   await sees(page, "join link and its QR code then stop working")
-  await page.goto("/groups/@choir")
-  await press(page, "Options for Choir")
-  await choose(page, "Leave group")
-  await sees(page, "join link and its QR code then stop working")
+  for (const step of ["Leave group", "Block Choir"]) {
+    await page.goto("/groups/@choir")
+    await press(page, "Options for Choir")
+    await choose(page, step)
+    await sees(page, "join link and its QR code then stop working")
+  }
+  await confirm(page, "Block Choir")
+  await sees(page, "it can’t invite you")
+  assert.strictEqual((await callAs(site(), "marta", "GET", `../x/groups/${id}`)).membership.role, "owner")
 
   const omar = await visitAs(site(), "omar", "/notifications")
   await sees(omar.page, "You are now an owner of Choir")

@@ -15,9 +15,9 @@ import { nameOf } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { membersQuery } from "./DirectoryQueries.ts"
 import type { Group, Member } from "./Group.ts"
+import { useAskBeforeRoleEnds } from "./manage/useJoinLink.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { useChange } from "./useChange.ts"
-import { useLinkWarning, withWarning } from "./useJoinLink.ts"
 
 interface MembersProps {
   readonly group: Group
@@ -25,38 +25,30 @@ interface MembersProps {
   readonly rank: GroupRole | "staff"
 }
 
-interface RowProps extends MembersProps {
-  readonly member: Member
-  /** Set if the join link ends with this member's role. */
-  readonly warning: string | undefined
-}
-
-const Row = ({ group, member, rank, warning }: RowProps): ReactNode => {
+const Row = ({ group, member, rank }: MembersProps & { readonly member: Member }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const change = useChange(group)
   const { groupRole, id } = member
   const name = nameOf(member)
   const isMe = useMe()?.id === id
-  const asking = (text: string, yes: string, act: () => unknown) => (): void =>
-    ask({ text, yes, no: words.cancel }, act)
+  const askBeforeRoleEnds = useAskBeforeRoleEnds(group)
+  const person = groupRole === "member" ? undefined : id
+  const asking = (question: string, yes: string, act: () => unknown) => (): void =>
+    askBeforeRoleEnds({ person, question, yes }, act)
   const appointItem = (role: GroupRole): MenuItem => {
     const label = texts.appoint[role]
     const run = (): void => void change("PUT", `/members/${id}`, { role })
     const icon = role === "member" ? "user" : "shield"
-    const question = { owner: texts.ownerQuestion(name), moderator: undefined, member: warning }[role]
-    return { id: role, icon, label, run: question === undefined ? run : asking(question, label, run) }
+    const runs = {
+      owner: () => ask({ text: texts.ownerQuestion(name), yes: label, no: words.cancel }, run),
+      moderator: run,
+      member: () => askBeforeRoleEnds({ person, yes: label }, run)
+    }
+    return { id: role, icon, label, run: runs[role] }
   }
-  const remove = asking(
-    withWarning(texts.removeQuestion(name), warning),
-    texts.remove,
-    () => change("DELETE", `/members/${id}`)
-  )
-  const ban = asking(
-    withWarning(texts.banQuestion(name), warning),
-    texts.ban,
-    () => change("POST", "/bans", { accountId: id })
-  )
+  const remove = asking(texts.removeQuestion(name), texts.remove, () => change("DELETE", `/members/${id}`))
+  const ban = asking(texts.banQuestion(name), texts.ban, () => change("POST", "/bans", { accountId: id }))
   const removals: ReadonlyArray<MenuItem> = [
     { id: "remove", icon: "minus", label: texts.remove, isDangerous: true, run: remove },
     { id: "ban", icon: "prohibit", label: texts.ban, isDangerous: true, run: ban }
@@ -82,10 +74,9 @@ const Row = ({ group, member, rank, warning }: RowProps): ReactNode => {
 export const Members = (props: MembersProps): ReactNode => {
   const texts = useGroupTexts()
   const query = useInfiniteQuery(membersQuery(useApi(), props.group.id))
-  const { warningFor } = useLinkWarning(props.group, props.rank !== "member")
   return (
     <PagedList query={query} empty={<Empty title={texts.memberCount(0)} />}>
-      {(member) => <Row key={member.id} {...props} member={member} warning={warningFor(member.id)} />}
+      {(member) => <Row key={member.id} {...props} member={member} />}
     </PagedList>
   )
 }

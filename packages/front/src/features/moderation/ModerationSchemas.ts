@@ -70,7 +70,7 @@ export const Sanction = entity("Sanction", "A warning or a restriction of an acc
     deleted: Flag,
     text: about(
       Text,
-      "Only their author gets the text of posts that are not public. The staff gets the kept text of a post that it has deleted"
+      "Only their author gets the text of posts that are not public. The staff gets the kept text of an open post that it has deleted"
     ),
     media_count: Count
   })),

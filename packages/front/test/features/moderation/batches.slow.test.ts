@@ -191,6 +191,7 @@ it.live("selects new accounts however they got in, and keeps who was rejected fo
         client.signUp
       )
       yield* sql`UPDATE sign_ups SET invited_by = ${BigInt(owner.id)} WHERE username = 'invited'`
+      yield* sql`UPDATE sign_ups SET invited_by = ${BigInt(made.id)}, group_only = true WHERE username = 'stranger'`
       yield* sql`UPDATE sign_ups SET vouched = true WHERE username = 'vouched'`
       yield* sql`DELETE FROM sign_ups WHERE username = 'made'`
       yield* owner.options({ sign_up: "approval" })

@@ -136,9 +136,13 @@ const isEstablished = `NOT ${hasRow("sign_ups", "account = who AND NOT approved"
     OR ${hasRow("sign_up_decisions", "account = who AND approved AND NOT mail")}
     OR ${hasRow("account_roles", "account = who")})`
 
-/** An account without a sign-up was created by the operator, an import or an app. */
-const isAdmitted = `NOT ${hasRow("sign_ups", "account = who AND invited_by IS NULL AND NOT vouched")}
-  OR ${hasRow("sign_up_decisions", "account = who AND approved")}`
+/**
+ * Any member can make a group's join link, so a sign-up with `group_only` was not invited. A local account without a
+ * sign-up was created by the operator, an import or an app. The sign-up of a remote account may only be late.
+ */
+const isAdmitted = `${hasRow("sign_ups", "account = who AND (vouched OR invited_by IS NOT NULL AND NOT group_only)")}
+  OR ${hasRow("sign_up_decisions", "account = who AND approved")}
+  OR NOT is_remote(who) AND NOT ${hasRow("sign_ups", "account = who")}`
 
 export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
   /** Newest first. */

@@ -114,7 +114,9 @@ export const make = (sql: SqlClient.SqlClient) => {
         Effect.map(
           sql<{ count: number }>`
             SELECT count(*)::int AS count
-            FROM (SELECT FROM reports r WHERE ${matches({ reader, resolved: false })} LIMIT ${countedMax}) r`,
+            FROM (SELECT FROM reports r WHERE ${
+              matches({ reader, resolved: false, reporter: undefined, target: undefined })
+            } LIMIT ${countedMax}) r`,
           ([row]) => row!.count
         )
       ),

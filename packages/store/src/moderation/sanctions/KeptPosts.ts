@@ -4,27 +4,25 @@ import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { type Sql, storable } from "../../db/Statement.ts"
-import { isInPrivateGroup, isOpen } from "../../posts/AudienceSql.ts"
+import { isOpen } from "../../posts/AudienceSql.ts"
 import { evidenceDays } from "../reports/EvidenceSweep.ts"
-import { newestReportOf } from "../reports/ReportRows.ts"
 
 /** Keeps the row within the size limit of replication. */
 const codePointsMax = 20_000
 
 /**
  * Call it after the deletion has recorded its sanction (`post_moderated`). It keeps only what the whole staff could read
- * before: an open post, or a reported one. Each reading of a private group is logged, so only a report shows its posts.
+ * before, which is an open post. Any other post is shown only by its report, as it was reported.
  */
 export const keep = (sql: SqlClient.SqlClient, post: Post): Sql<void> => {
   const text = [post.spoiler, PostText.shownOf(post)].filter(Boolean).join("\n\n")
-  const wasReadable = `${isOpen("p")} OR NOT ${isInPrivateGroup("p")} AND ${newestReportOf("s")} IS NOT NULL`
   return Effect.asVoid(sql`
     INSERT INTO sanction_posts (sanction, text, media_count)
     SELECT s.id, left(${storable(text)}, ${codePointsMax}::int), ${post.media.length}::int
     FROM post_by_id(${post.id}) p, LATERAL (
       SELECT * FROM sanctions WHERE account = p.author AND kind = 'delete_statuses' AND posts = ARRAY[p.id]
       ORDER BY id DESC LIMIT 1) s
-    WHERE ${sql.literal(wasReadable)} ON CONFLICT DO NOTHING`)
+    WHERE ${sql.literal(isOpen("p"))} ON CONFLICT DO NOTHING`)
 }
 
 /** Erases at most `rows` texts that are as old as expired evidence, unless their appeal waits. Returns how many. */

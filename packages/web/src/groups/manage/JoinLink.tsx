@@ -1,6 +1,8 @@
 /** A group's join link, for its moderators. */
 import "../../styles/signUp.css"
+import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { useAdmin } from "../../api/Admin.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { Sentence } from "../../parts/Sentence.tsx"
@@ -12,14 +14,14 @@ import { useWords } from "../../words/Words.ts"
 import type { Group } from "../Group.ts"
 import { useGroupTexts } from "../Texts.ts"
 import { useChange } from "../useChange.ts"
-import { useJoinLink } from "../useJoinLink.ts"
+import { joinLinkQuery } from "./useJoinLink.ts"
 
 export const JoinLink = ({ group }: { readonly group: Group }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts().link
   const { invitations } = useSignUpTexts()
   const change = useChange(group)
-  const query = useJoinLink(group)
+  const query = useQuery(joinLinkQuery(useAdmin(), group))
   const end = (): void =>
     ask({ text: texts.endQuestion, yes: texts.end, no: words.cancel }, () => void change("DELETE", "/link"))
   return (

@@ -6,7 +6,6 @@ import type { Account } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { findPeopleQuery } from "../../api/PeopleQueries.ts"
 import { useMe } from "../../auth/Accounts.ts"
-import { ask } from "../../parts/Ask.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { PagedList } from "../../parts/LongList.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -17,7 +16,7 @@ import type { Group } from "../Group.ts"
 import { SearchField } from "../SearchField.tsx"
 import { useGroupTexts } from "../Texts.ts"
 import { useChange } from "../useChange.ts"
-import { useLinkWarning, withWarning } from "../useJoinLink.ts"
+import { useAskBeforeRoleEnds } from "./useJoinLink.ts"
 import { type PeopleList, useList } from "./useList.ts"
 
 interface PeopleProps {
@@ -42,18 +41,17 @@ const Found = ({ group, list, onAdded, text }: FoundProps): ReactNode => {
   const me = useMe()!
   const change = useChange(group)
   const query = useQuery(findPeopleQuery(useApi(), useDeferredValue(text)))
-  const { warningFor } = useLinkWarning(group, list === "bans")
+  const askBeforeRoleEnds = useAskBeforeRoleEnds(group)
   const add = async (person: Account): Promise<void> => {
     if (!await change("POST", `/${list}`, { accountId: person.id })) return
     if (list === "invitations") say(texts.invited(nameOf(person)))
     onAdded()
   }
   const ban = (person: Account): void =>
-    ask({
-      text: withWarning(texts.banQuestion(nameOf(person)), warningFor(person.id)),
-      yes: texts.ban,
-      no: words.cancel
-    }, () => void add(person))
+    askBeforeRoleEnds(
+      { person: person.id, question: texts.banQuestion(nameOf(person)), yes: texts.ban },
+      () => void add(person)
+    )
   const rowsOf = (found: ReadonlyArray<Account>): ReactNode => {
     const people = found.filter((one) => !one.group && one.id !== me.id)
     return people.length === 0 ?

@@ -37,7 +37,7 @@ it.live("an appeal shows the staff the deleted text, its report and the reason, 
       const appeals = (yield* olga.get("/api/x/admin/appeals")).toReversed()
       assert.deepStrictEqual(appeals.map((one) => [one.posts[0]?.text, one.report_id, one.reason, one.by_username]), [
         ["CW\n\nsecret one", null, "secret open", "mona"],
-        ["@ann secret two", ofMessage.id, "secret reported", "mona"],
+        ["", ofMessage.id, "secret reported", "mona"],
         ["", null, "secret unreported", "mona"],
         ["", ofGroupPost.id, "secret inGroup", "mona"],
         [undefined, null, "secret warning", "olga"]
@@ -47,10 +47,10 @@ it.live("an appeal shows the staff the deleted text, its report and the reason, 
       }
 
       const kept = Effect.andThen(sweep({ notificationDays: 30 }), sql`SELECT text FROM sanction_posts`)
-      yield* call(olga, "POST", `x/admin/appeals/${own[0].id}/reject`)
+      yield* call(mona, "DELETE", `x/admin/posts/${(yield* client.post(bob, "not appealed")).id}`)
       assert.lengthOf(yield* kept, 2)
       yield* sql`UPDATE sanction_posts SET created_at = now() - interval '91 days'`
-      assert.deepStrictEqual(yield* kept, [{ text: "@ann secret two" }], "a waiting appeal keeps its text")
+      assert.deepStrictEqual(yield* kept, [{ text: "CW\n\nsecret one" }], "a waiting appeal keeps its text")
       yield* olga.act(bob, "action", { type: "suspend" })
       yield* call(olga, "DELETE", `v1/admin/accounts/${bob.id}`)
       yield* drain(sql, "account_removals")
