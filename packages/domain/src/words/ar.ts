@@ -240,6 +240,7 @@ export const ar: Texts = {
     refused: "يشترط هذا الخادم الدخول الموحّد. ادخل عبر مزوّده.",
     linkFirst: "يشترط هذا الخادم الدخول الموحّد. اربط حسابك أولًا، وسيُطلب منك ذلك عند دخولك التالي.",
     notLinked: (provider) => `هل لديك حساب هنا لم يُربط بـ ${provider} بعد؟`,
+    openFold: (fold) => `لربط حسابك، افتح «${fold}» في صفحة الدخول.`,
     onceMore: "ادخل كما اعتدت للمرة الأخيرة، ثم اربط حسابك.",
     link: (provider) => `ربط ${provider}`,
     linkMeaning: (provider, account) =>

@@ -259,6 +259,7 @@ export const de: Texts = {
     linkFirst:
       "Dieser Server verlangt Single Sign-on. Verknüpfe zuerst dein Konto. Bei der nächsten Anmeldung wirst du dazu aufgefordert.",
     notLinked: (provider) => `Du hast hier ein Konto, das noch nicht mit ${provider} verknüpft ist?`,
+    openFold: (fold) => `Um dein Konto zu verknüpfen, öffne auf der Anmeldeseite „${fold}“`,
     onceMore: "Melde dich ein letztes Mal wie bisher an. Danach verknüpfst du dein Konto.",
     link: (provider) => `${provider} verknüpfen`,
     linkMeaning: (provider, account) =>

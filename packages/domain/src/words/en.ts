@@ -276,6 +276,7 @@ export const en = {
     linkFirst:
       "This server requires single sign-on. First link your account, which you are asked to do when you next log in.",
     notLinked: (provider: string) => `Have an account here that isn’t linked to ${provider} yet?`,
+    openFold: (fold: string) => `To link your account, go to the login page and open “${fold}”`,
     onceMore: "Log in as you did before, one last time. You will then link your account.",
     link: (provider: string) => `Link ${provider}`,
     linkMeaning: (provider: string, account: string) =>

@@ -258,6 +258,7 @@ export const es: Texts = {
     linkFirst:
       "Este servidor exige el inicio de sesión único. Vincula primero tu cuenta: se te pedirá la próxima vez que entres.",
     notLinked: (provider) => `¿Tienes aquí una cuenta que aún no está vinculada a ${provider}?`,
+    openFold: (fold) => `Para vincular tu cuenta, abre «${fold}» en la página de inicio de sesión.`,
     onceMore: "Entra como antes, por última vez. Después vincularás tu cuenta.",
     link: (provider) => `Vincular ${provider}`,
     linkMeaning: (provider, account) =>

@@ -252,6 +252,7 @@ export const ja: Texts = {
     linkFirst:
       "このサーバーではシングルサインオンが必須です。先にアカウントを連携してください。次回のログイン時に案内されます。",
     notLinked: (provider) => `${provider}とまだ連携していないアカウントをお持ちですか？`,
+    openFold: (fold) => `アカウントを連携するには、ログインページで「${fold}」を開いてください。`,
     onceMore: "最後に一度だけ、これまでの方法でログインしてください。続けてアカウントを連携します。",
     link: (provider) => `${provider}を連携`,
     linkMeaning: (provider, account) =>

@@ -226,6 +226,7 @@ export const zh: Texts = {
     refused: "本服务器要求使用单点登录。请通过其提供方登录。",
     linkFirst: "本服务器要求使用单点登录。请先关联你的账号，下次登录时会提示你关联。",
     notLinked: (provider) => `你在这里的账号还没有关联 ${provider}？`,
+    openFold: (fold) => `要关联你的账号，请在登录页展开“${fold}”。`,
     onceMore: "请最后一次用原来的方式登录，然后关联你的账号。",
     link: (provider) => `关联 ${provider}`,
     linkMeaning: (provider, account) =>

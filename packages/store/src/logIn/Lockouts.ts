@@ -3,19 +3,25 @@ import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { operations, type Sql, storable } from "../db/Statement.ts"
 import { lockoutNamesMax, type Lockouts, type People } from "./LogInTypes.ts"
+import { isLinkedSql } from "./SsoProvider.ts"
 
-const none: People = { count: 0, usernames: [] }
+const none: People = { count: 0, staff: [], others: [] }
 
 /** `among` is a condition on `accounts a`. Suspended accounts, and those that a move has left behind, do not count. */
-const unlinked = (sql: SqlClient.SqlClient, issuer: string, among: Statement.Fragment): Sql<People> => {
+const find = (sql: SqlClient.SqlClient, among: Statement.Fragment): Sql<People> => {
   const people = sql`
     FROM accounts a WHERE NOT a.remote AND a.disabled_at IS NULL AND ${among}
-      AND NOT EXISTS (SELECT FROM login_methods WHERE account = a.id AND kind = 'sso' AND name = ${storable(issuer)})
       AND NOT EXISTS (SELECT FROM account_moves WHERE former = a.id)`
+  const names = (condition: string) => sql`
+    ARRAY(SELECT a.username ${people} AND ${
+      sql.literal(condition)
+    } ORDER BY a.username COLLATE "C" LIMIT ${lockoutNamesMax})`
+  const isStaff = "(a.admin OR a.role IS NOT NULL)"
   return Effect.map(
     sql<People>`
-      SELECT (SELECT count(*)::int ${people}) AS count,
-        ARRAY(SELECT a.username ${people} ORDER BY a.username COLLATE "C" LIMIT ${lockoutNamesMax}) AS usernames`,
+      SELECT (SELECT count(*)::int ${people}) AS count, ${names(isStaff)} AS staff, ${
+        names(`NOT ${isStaff}`)
+      } AS others`,
     ([row]) => row!
   )
 }
@@ -28,10 +34,13 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
   lockouts: (issuer: string, isRequired: boolean): Sql<Lockouts> => {
     const hasOwnWay = sql`(a.password_hash IS NOT NULL
       OR EXISTS (SELECT FROM login_methods WHERE account = a.id AND kind = 'passkey' AND handle IS NOT NULL))`
-    const hasIdentity = sql`EXISTS (SELECT FROM login_methods WHERE account = a.id AND kind = 'sso')`
+    const isOfOther = sql`EXISTS (
+      SELECT FROM login_methods WHERE account = a.id AND kind = 'sso' AND name <> ${storable(issuer)})`
+    const isLinked = sql`(EXISTS (SELECT FROM sso_provider WHERE issuer = ${storable(issuer)})
+      AND ${sql.literal(isLinkedSql("a.id"))})`
     return Effect.all({
-      lockedOut: unlinked(sql, issuer, sql`${hasIdentity} AND NOT ${hasOwnWay}`),
-      mustLink: isRequired ? unlinked(sql, issuer, hasOwnWay) : Effect.succeed(none)
+      lockedOut: find(sql, sql`${isOfOther} AND NOT ${hasOwnWay}`),
+      mustLink: isRequired ? find(sql, sql`${hasOwnWay} AND NOT ${isLinked}`) : Effect.succeed(none)
     })
   }
 })

@@ -80,12 +80,13 @@ export interface Provider {
 /** What can be read of the provider without the encryption key. */
 export type ProviderRule = Pick<Provider, "isRequired" | "issuer" | "name">
 
-export const lockoutNamesMax = 20
+export const lockoutNamesMax = 200
 
 export interface People {
   readonly count: number
-  /** The first in the order of their bytes, at most `lockoutNamesMax`. */
-  readonly usernames: ReadonlyArray<string>
+  /** Usernames. Each list has the first `lockoutNamesMax` in the order of their bytes. */
+  readonly staff: ReadonlyArray<string>
+  readonly others: ReadonlyArray<string>
 }
 
 /** The people who are not linked to a provider. */

@@ -119,9 +119,6 @@ export const make = (sql: Client) => ({
     /** Oldest first. */
     methods: (account: AccountId): Sql<ReadonlyArray<Method>> =>
       Effect.flatMap(list(sql, account), Effect.forEach((method) => opened(sql, method))),
-    /** Unlike `methods`, it needs no encryption key. */
-    methodNames: (account: AccountId): Sql<ReadonlyArray<Pick<Method, "kind" | "name">>> =>
-      sql<Pick<Method, "kind" | "name">>`SELECT kind, name FROM login_methods WHERE account = ${account}`,
     methodOwner: (handle: string): Sql<AccountId | undefined> => ownerOf(sql, handle),
     /** Deletes the code. Returns false if the account does not have it. */
     useRecoveryCode: (account: AccountId, hash: string): Sql<boolean> =>

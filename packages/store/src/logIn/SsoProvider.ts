@@ -1,4 +1,5 @@
 /** The provider for single sign-on, in a replicated table. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"
@@ -9,6 +10,15 @@ import * as AccessMails from "./AccessMails.ts"
 import type { Provider, ProviderRule } from "./LogInTypes.ts"
 
 type Settings = Omit<Provider, "isRequired">
+
+/**
+ * Condition: the account has an identity that the present provider is known to accept. Some providers give each client
+ * other identities, so a link from before a change of the client counts only once it has been used again.
+ */
+export const isLinkedSql = (account: string): string => `EXISTS (
+  SELECT FROM login_methods m JOIN sso_provider p ON p.issuer = m.name
+  WHERE m.account = ${account} AND m.kind = 'sso'
+    AND coalesce(m.used_at, m.created_at) >= coalesce(p.client_since, '-infinity'))`
 
 const setRequired = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, issuer: string | null, audit: AuditInfo) {
   const isRequired = issuer !== null
@@ -24,9 +34,8 @@ const replace = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, provider: Settings | undefined, audit: AuditInfo) {
     const [before] = yield* sql<Pick<Provider, "clientId" | "issuer">>`
       SELECT issuer, client_id AS "clientId" FROM sso_provider FOR UPDATE`
-    if (before?.issuer !== provider?.issuer || before?.clientId !== provider?.clientId) {
-      yield* setRequired(sql, null, audit)
-    }
+    const isOther = before?.issuer !== provider?.issuer || before?.clientId !== provider?.clientId
+    if (isOther) yield* setRequired(sql, null, audit)
     if (before !== undefined && before.issuer !== provider?.issuer) {
       yield* AccessMails.queueProviderEnded(sql, before.issuer)
     }
@@ -40,6 +49,7 @@ const replace = Effect.fnUntraced(
       VALUES (${name}, ${issuer}, ${clientId}, ${clientSecret}, ${admitsEverybody})
       ON CONFLICT (single) DO UPDATE SET name = excluded.name, issuer = excluded.issuer, client_id = excluded.client_id,
         client_secret = excluded.client_secret, admits_everybody = excluded.admits_everybody`
+      if (isOther) yield* sql`UPDATE sso_provider SET client_since = now()`
     }
     const value = provider === undefined ? "off" : `${provider.issuer}, admits_everybody = ${provider.admitsEverybody}`
     yield* ModerationLog.record(sql, audit, "change_settings", { subject: `sso = ${value}` })
@@ -58,6 +68,14 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
         (clientSecret) => ({ ...row, clientSecret })
       )
   ),
+  isLinked: (account: AccountId): Sql<boolean> =>
+    Effect.map(
+      sql`SELECT 1 FROM accounts a WHERE a.id = ${account} AND ${sql.literal(isLinkedSql("a.id"))}`,
+      (rows) => rows.length > 0
+    ),
+  /** Records that the provider has just accepted the account's identity. */
+  useIdentity: (account: AccountId) =>
+    Effect.asVoid(sql`UPDATE login_methods SET used_at = now() WHERE account = ${account} AND kind = 'sso'`),
   providerRule: Effect.map(
     sql<ProviderRule>`SELECT name, issuer, required IS TRUE AS "isRequired" FROM sso_provider`,
     ([row]): ProviderRule | undefined => row

@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import type { Entity } from "../api/Api.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useTexts } from "../words/Areas.ts"
@@ -12,8 +13,10 @@ import { useLocale } from "../words/Words.ts"
 interface Change {
   /** The settings after the change. Without an issuer, single sign-on is off. */
   readonly after: { readonly issuer?: string; readonly required?: boolean }
-  /** What else follows from the change. */
-  readonly meanings: ReadonlyArray<string>
+  /** What else follows from the change. Only the server knows whether two spellings are the same issuer. */
+  readonly meanings: (changesIssuer: boolean) => ReadonlyArray<string>
+  /** Whether the client id changes, whose effect the server cannot count. */
+  readonly changesClient?: boolean
   /** The text of the button. */
   readonly yes: string
   readonly act: () => void
@@ -32,9 +35,12 @@ const Names = ({ people: { count, usernames }, text }: { readonly people: People
     </>
   )
 
-const Question = ({ act, after, close, meanings, yes }: Change & { readonly close: () => void }): ReactNode => {
+const Question = (
+  { act, after, changesClient = false, close, meanings, yes }: Change & { readonly close: () => void }
+): ReactNode => {
   const { cancel, lockouts: texts } = useTexts("secondFactor", secondFactor)
   const { code } = useLocale()
+  const me = useMe()
   const call = useAdmin()
   const query = useQuery({
     queryKey: ["admin", "sso lockouts", after],
@@ -44,15 +50,16 @@ const Question = ({ act, after, close, meanings, yes }: Change & { readonly clos
   })
   return (
     <div className="dialog-body">
-      {meanings.map((text) => <p key={text}>{text}</p>)}
+      {!query.isPending && meanings(query.data?.changesIssuer ?? true).map((text) => <p key={text}>{text}</p>)}
       <Loaded query={query}>
         {({ lockedOut, mustLink, silentDatacenters: silent }) => (
           <>
             <Names people={mustLink} text={texts.mustLink(mustLink.count)} />
             <Names people={lockedOut} text={texts.lockedOut(lockedOut.count)} />
+            {me && lockedOut.usernames.includes(me.acct) && <p className="field-error" role="alert">{texts.you}</p>}
             {silent.length > 0
               ? <p className="field-error" role="alert">{texts.silent(new Intl.ListFormat(code).format(silent))}</p>
-              : mustLink.count + lockedOut.count === 0 && <p>{texts.nobody}</p>}
+              : mustLink.count + lockedOut.count === 0 && !changesClient && <p>{texts.nobody}</p>}
           </>
         )}
       </Loaded>

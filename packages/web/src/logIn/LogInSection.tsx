@@ -40,9 +40,14 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
   const save = (fields: Readonly<Record<string, FormDataEntryValue>>): void => {
     const [issuer, clientId] = [fields["issuer"], fields["clientId"]].map((text) => (text as string).trim())
     if (provider === null || (issuer === provider.issuer && clientId === provider.clientId)) return send("PUT", fields)
+    const changesClient = clientId !== provider.clientId
     askAboutLockouts({
       after: { issuer: issuer! },
-      meanings: [issuer === provider.issuer ? texts.lockouts.otherClient : texts.lockouts.otherIssuer, ...ending],
+      changesClient,
+      meanings: (changesIssuer) => {
+        if (changesIssuer) return [texts.lockouts.otherIssuer, ...ending]
+        return changesClient ? [texts.lockouts.otherClient, ...ending] : []
+      },
       yes: words.save,
       act: () => send("PUT", { ...fields, endsRequirement: provider.required })
     })
@@ -68,7 +73,7 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
   const turnOff = (): void =>
     askAboutLockouts({
       after: {},
-      meanings: [texts.offMeaning, ...ending],
+      meanings: () => [texts.offMeaning, ...ending],
       yes: texts.turnOff,
       act: () => send("DELETE")
     })
@@ -128,7 +133,11 @@ export default function LogInSection(): ReactNode {
       </Panel>
       {sso.data?.provider && (
         <Panel title={texts.requirement.passwords}>
-          <RequireProvider provider={sso.data.provider} onSaved={(now) => queries.setQueryData(queryKey, now)} />
+          <RequireProvider
+            key={`${sso.data.provider.issuer} ${sso.data.provider.clientId}`}
+            provider={sso.data.provider}
+            onSaved={(now) => queries.setQueryData(queryKey, now)}
+          />
         </Panel>
       )}
     </>

@@ -9,7 +9,7 @@ import { useTexts } from "../words/Areas.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import { useWords } from "../words/Words.ts"
 import { askAboutLockouts } from "./Lockouts.tsx"
-import { isLinked, useMethods } from "./useMethods.ts"
+import { useMethods } from "./useMethods.ts"
 
 type Sso = Entity<"SingleSignOn">
 
@@ -23,7 +23,7 @@ export const RequireProvider = ({ onSaved, provider: { issuer, name, required } 
   const { link, requirement: texts } = useTexts("secondFactor", secondFactor)
   const call = useAdmin()
   const { data: own } = useMethods()
-  const mustLink = !required && own !== undefined && !isLinked({ ...own, provider: { issuer, name } })
+  const mustLink = !required && own?.linked === false
   const save = (isOn: boolean): void =>
     void call("PATCH", "sso", { required: isOn }).then(({ data }) => {
       onSaved(data)
@@ -32,7 +32,7 @@ export const RequireProvider = ({ onSaved, provider: { issuer, name, required } 
   const turnOn = (): void =>
     askAboutLockouts({
       after: { issuer, required: true },
-      meanings: [texts.meaning, texts.wayBack("rookery accounts allow-passwords")],
+      meanings: () => [texts.meaning, texts.wayBack("rookery accounts allow-passwords")],
       yes: texts.title,
       act: () => save(true)
     })

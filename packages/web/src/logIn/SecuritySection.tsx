@@ -115,7 +115,7 @@ const Groups = ({ state }: { readonly state: Methods }): ReactNode => {
           methods={isLinked(state) ? ofType("sso") : []}
           name={provider.name}
         >
-          {!isLinked(state) && (
+          {!state.linked && (
             <Opens title={texts.link(provider.name)}>
               {() => <StepForm action={texts.next} onSubmit={(proof) => openProvider("link", proof)} />}
             </Opens>

@@ -135,8 +135,8 @@ export const singleSignOn = async ({ actor, join, olga, provider, servers }: Cas
   await olga(`GET x/admin/sso/lockouts?issuer=${provider.settings.issuer}&required=true`)
   await olga("PATCH x/admin/sso", { required: true })
   const unasBrowser = actor("una's browser")
-  const linking = /href="(\/log-in\/sso\/linking[^"]*)"/.exec((await logIn(unasBrowser, "una")).text)![1]!
-  await atProvider(unasBrowser, (await unasBrowser.visit(linking)).location, "una")
+  const linking = /class="way" href="([^"]*)"/.exec((await logIn(unasBrowser, "una")).text)![1]!
+  await atProvider(unasBrowser, linking.replaceAll("&amp;", "&"), "una")
   await enter(unasBrowser)
   await una("GET x/account/log-in")
   await olga("DELETE x/admin/sso")

@@ -162,7 +162,7 @@ const remove = (deps: Needs) =>
       personal("POST", `${path}/delete`, "write", (request, me) =>
         Effect.gen(function*() {
           const { password } = yield* decodePasswords(request.fields)
-          yield* OwnRemoval.remove(deps, yield* confirm(deps, request, me, password))
+          yield* OwnRemoval.remove(deps, yield* confirm(deps, request, me, password, "deletion"))
           return Answer.json({})
         }))
     ),

@@ -100,18 +100,18 @@ export const logIn = (
   Effect.gen(function*() {
     if (!(yield* Steps.end(deps, step))) return StepPages.expired(deps.settings, words)
     yield* BackendOnly.checkLogIn(deps, account)
-    const { username } = yield* anyAccount(deps, account)
-    const required = way === byProvider ? undefined : Requirement.providerOf(deps)
-    if (required !== undefined) {
-      if ((yield* Requirement.useOf(deps, account)) === "nothing") {
-        yield* logFailure(request, way, "single sign-on is required", account)
-        const again = Paths.ssoStart(step.data.to, "")
-        return StepPages.stopped(deps.settings, words, 403, words.requiredSignOn.refused, again)
-      }
-      const key = yield* Steps.save(deps, Steps.make("linking", browser, account, { to: step.data.to }))
-      return StepPages.linking(deps.settings, words, required.name, username, key)
+    if (way === byProvider) yield* deps.oauth.useIdentity(account)
+    const use = way === byProvider ? "everything" : yield* Requirement.useOf(deps, account)
+    if (use === "nothing") {
+      yield* logFailure(request, way, "single sign-on is required", account)
+      const again = Paths.ssoStart(step.data.to, "")
+      return StepPages.stopped(deps.settings, words, 403, words.requiredSignOn.refused, again)
     }
-    const found = yield* deps.accounts.credentials(username)
+    if (use === "linking") {
+      const key = yield* Steps.save(deps, Steps.make("linking", browser, account, { to: step.data.to }))
+      return goTo(Paths.withQuery(Paths.ssoLinking, { key }))
+    }
+    const found = yield* deps.accounts.credentials((yield* anyAccount(deps, account)).username)
     if (found?.waitsFor) {
       const page = yield* StatusLink.make(deps, account)
       return goTo(page, BrowserSession.rememberSignUp(deps, StatusLink.keyIn(page)))

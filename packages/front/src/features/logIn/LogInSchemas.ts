@@ -30,6 +30,7 @@ export const LogInMethods = entity("LogInMethods", "How the caller can log in", 
   second_factor_required: Flag,
   has_password: Flag,
   password_use: about(oneOf(uses), "What a password is good for. It is `everything` unless single sign-on is required"),
+  linked: about(Flag, "Whether I have linked or used my identity since the provider got its issuer and client id"),
   confirmed: about(Flag, "Whether the provider has just confirmed the caller"),
   passkey_origin: about(orNull(Url), "Where passkeys work"),
   provider: orNull(object({ name: Text, issuer: Url }))
@@ -44,10 +45,12 @@ export const SingleSignOn = entity("SingleSignOn", "The settings of single sign-
   provider: orNull(object({ name: Text, issuer: Url, client_id: Text, admits_everybody: Flag, required: Flag }))
 }))
 
-const people = () => object({ count: Count, usernames: about(list(Text), `At most ${lockoutNamesMax} of them`) })
+const people = () =>
+  object({ count: Count, usernames: about(list(Text), `At most ${lockoutNamesMax} of them, the staff first`) })
 
 export const Lockouts = entity("Lockouts", "Who could not log in after a change of single sign-on", () => ({
   locked_out: about(people(), "They have no password or passkey, and are linked to another issuer"),
   must_link: about(people(), "Their password or passkey would only lead to linking, for which they need an identity"),
+  changes_issuer: about(Flag, "Whether the issuer is another one than now, in any spelling"),
   silent_datacenters: about(list(Text), "These did not answer, so their people are not counted")
 }))

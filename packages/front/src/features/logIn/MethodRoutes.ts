@@ -84,6 +84,7 @@ const read = (deps: Needs): Route =>
           second_factor_required: (yield* deps.accounts.secondFactor(me.id)).isRequired,
           has_password: typeof found?.passwordHash === "string",
           password_use: yield* Requirement.useOf(deps, me.id),
+          linked: yield* deps.oauth.isLinked(me.id),
           confirmed: (yield* Steps.findForToken(deps.oauth, "confirmed", tokenOf(request))) !== undefined,
           passkey_origin: Passkeys.partyOf(deps.settings)?.origin ?? null,
           provider: provider === undefined ? null : { name: provider.name, issuer: provider.issuer }

@@ -111,6 +111,7 @@ export const passkey = (server: Server, words: Words, key: string, options: stri
 interface NewMember {
   readonly key: string
   readonly provider: string
+  readonly isRequired: boolean
   readonly username: string
   readonly problems?: Problems
   readonly hasAgreed?: boolean
@@ -119,8 +120,12 @@ interface NewMember {
   readonly more?: Markup
 }
 
+/** While single sign-on is required, the log-in page has the form for a password folded away. */
+export const howToLink = ({ requiredSignOn: texts }: Words, provider: string): string =>
+  texts.openFold(texts.notLinked(provider))
+
 export const username = (server: FrontSettings, words: Words, member: NewMember, refusal: Refusal = {}): Answer => {
-  const { hasAgreed = false, intro, key, more, problems = {}, provider, username: value } = member
+  const { hasAgreed = false, intro, isRequired, key, more, problems = {}, provider, username: value } = member
   const { isNew, linkInstead } = words.steps
   const conditions = conditionsOf(server, words.joining)
   const { agreement } = conditions === undefined ? words : words.joining
@@ -132,12 +137,12 @@ export const username = (server: FrontSettings, words: Words, member: NewMember,
 ${checkbox("agreement", agreement, hasAgreed, true)}
 ${problemLine(problems["agreement"])}
 <button class="first">${words.create}</button></form>
-<p>${words.haveAccount} ${linkInstead(provider)}</p>`
+<p>${words.haveAccount} ${isRequired ? howToLink(words, provider) : linkInstead(provider)}</p>`
   })
 }
 
 /** It has a link and no form, since browsers do not let our forms lead to another site. */
-export const linking = (server: Server, words: Words, provider: string, username: string, key: string): Answer => {
+export const linking = (server: Server, words: Words, provider: string, username: string, url: string): Answer => {
   const { link, linkMeaning } = words.requiredSignOn
   return titled(
     server,
@@ -148,7 +153,7 @@ export const linking = (server: Server, words: Words, provider: string, username
       body: html`<p>${
         inSentence((name) => linkMeaning(provider, name), html`<bdi><strong>@${username}</strong></bdi>`)
       }</p>
-<p><a class="way" href="${Paths.withQuery(Paths.ssoLinking, { key })}">${words.steps.withProvider(provider)}</a></p>`
+<p><a class="way" href="${url}">${words.steps.withProvider(provider)}</a></p>`
     }
   )
 }

@@ -68,7 +68,14 @@ export const signOn = Effect.fnUntraced(function*(client: Client, provider: Prov
 
 /** Goes to the provider from the settings. Returns the answer to the way back. */
 export const fromSettings = Effect.fnUntraced(
-  function*(client: Client, provider: Provider, token: string, purpose: string, subject: string) {
+  function*(
+    client: Client,
+    provider: Provider,
+    token: string,
+    purpose: string,
+    subject: string,
+    isFresh = purpose === "confirm"
+  ) {
     const visitor = yield* makeVisitor(client)
     const headers = { cookie: [...visitor.jar].map((pair) => pair.join("=")).join("; ") }
     const { url } = yield* client.ok("POST", `/log-in/sso/${purpose}`, {
@@ -76,7 +83,7 @@ export const fromSettings = Effect.fnUntraced(
       headers,
       json: { password, to: "/settings" }
     })
-    assert.strictEqual(url.includes("prompt=login"), purpose === "confirm")
+    assert.strictEqual(url.includes("prompt=login"), isFresh)
     const back = yield* provider.logIn(url, subject)
     assert.strictEqual((yield* (yield* makeVisitor(client)).visit(back)).status, 410, "in another browser")
     return yield* visitor.visit(back)

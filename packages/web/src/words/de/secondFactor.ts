@@ -79,6 +79,8 @@ export const secondFactor = {
       `Noch nicht verknüpft: ${count}. Passwort oder Passkey führen dann nur zum Verknüpfen. Wer kein Konto beim Anbieter hat, ist ausgesperrt.`,
     lockedOut: (count: number) =>
       `Ausgesperrt: ${count}. Sie haben weder Passwort noch Passkey und brauchen einen Link, um ein Passwort zu wählen.`,
+    you:
+      "Du gehörst dazu. Wähle zuerst in deinen Einstellungen ein Passwort, während Single Sign-on nicht verlangt wird.",
     nobody: "Niemand würde ausgesperrt.",
     silent: (names: string) =>
       `Keine Antwort von ${names}. Die Leute dort sind nicht mitgezählt, es können also mehr ausgesperrt werden.`,

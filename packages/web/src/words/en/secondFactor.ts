@@ -79,6 +79,7 @@ export const secondFactor = {
       `Not linked yet: ${count}. Their password or passkey will only lead to linking. Those who have no account at the provider will be locked out.`,
     lockedOut: (count: number) =>
       `Locked out: ${count}. They have no password or passkey, and will need a link to choose a password.`,
+    you: "You are one of them. First choose a password in your settings, while single sign-on isn’t required.",
     nobody: "Nobody would be locked out.",
     silent: (names: string) => `No answer from ${names}. The people there aren’t counted, so more may be locked out.`,
     otherIssuer: "Links to the present issuer will stop working, and everybody must link their account again.",

@@ -79,6 +79,8 @@ export const secondFactor = {
       `Aún sin vincular: ${count}. Su contraseña o llave de acceso solo servirá para vincular. Quien no tenga cuenta en el proveedor se quedará sin acceso.`,
     lockedOut: (count: number) =>
       `Sin acceso: ${count}. No tienen contraseña ni llave de acceso, y necesitarán un enlace para elegir una contraseña.`,
+    you:
+      "Tú eres una de esas personas. Elige primero una contraseña en tus ajustes, mientras no se exija el inicio de sesión único.",
     nobody: "Nadie se quedaría sin acceso.",
     silent: (names: string) =>
       `Sin respuesta de ${names}. Sus cuentas no se han contado, así que podría haber más personas sin acceso.`,

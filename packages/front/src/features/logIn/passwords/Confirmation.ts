@@ -9,7 +9,7 @@ import type { Account } from "../../auth/Identity.ts"
 import { remainingAccount } from "../../RouteSteps.ts"
 import * as Requirement from "../sso/Requirement.ts"
 import * as Steps from "../Steps.ts"
-import { logIn } from "./LogIn.ts"
+import { type Login, logIn } from "./LogIn.ts"
 
 export type Needs = Parameters<typeof logIn>[0]
 
@@ -29,8 +29,8 @@ export const isByProvider = (deps: Needs, { id, passwordHash }: Credentials): Ef
 
 /**
  * Checks the person's password again, since somebody else may hold their device or token. Wrong ones count like those
- * of a log-in. An account without a password that counts must have just logged in at its provider again. Returns the account's
- * credentials.
+ * of a log-in. Somebody who has no password, or must use single sign-on, must instead have just logged in at the
+ * provider again. Returns the account's credentials.
  */
 export const confirmAs = (
   deps: Needs,
@@ -38,7 +38,7 @@ export const confirmAs = (
   id: AccountId,
   holder: { readonly hash: string; readonly device: string },
   password: string | undefined,
-  isForLinking = false
+  change?: Login["change"]
 ): Effect.Effect<Credentials, ApiError | StoreError> =>
   Effect.gen(function*() {
     const { username } = yield* remainingAccount(deps, id)
@@ -49,7 +49,7 @@ export const confirmAs = (
     }
     const account = yield* logIn(deps, {
       way: "confirmation",
-      isForLinking,
+      change,
       address: request.address(),
       name: username,
       password: password ?? "",
@@ -67,8 +67,8 @@ export const confirm = (
   request: Request,
   me: Account,
   password: string | undefined,
-  isForLinking = false
+  change?: Login["change"]
 ): Effect.Effect<Credentials, ApiError | StoreError> => {
   const { tokenHash } = request.identity!
-  return confirmAs(deps, request, me.id, { hash: tokenHash, device: tokenHash }, password, isForLinking)
+  return confirmAs(deps, request, me.id, { hash: tokenHash, device: tokenHash }, password, change)
 }

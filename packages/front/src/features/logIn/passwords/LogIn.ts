@@ -39,8 +39,8 @@ export interface Login extends Proofs.Provable {
    * account.
    */
   readonly way: "page" | "password grant" | "confirmation"
-  /** Whether the change to confirm is the link to the provider. */
-  readonly isForLinking?: boolean | undefined
+  /** The only changes that an unlinked account can confirm while single sign-on is required. */
+  readonly change?: "deletion" | "link" | undefined
   /** Where the request came from. */
   readonly address: string
   /** A username or an e-mail address. */
@@ -95,14 +95,14 @@ const refusalBy = (use: Requirement.Use, login: Login, account: AccountId): ApiE
   if (use === "everything") return undefined
   if (use === "nothing") return ssoRequired
   if (login.way === "page") return new SecondFactor.Missing(account, linkRequired.error)
-  return login.isForLinking === true ? undefined : linkRequired
+  return login.change === undefined ? linkRequired : undefined
 }
 
 /**
  * Returns the account. Undefined if the name or password is wrong, or the account is being deleted. A suspended or
  * frozen person gets no new token: their log-in on a page leads to their sanctions. Logs attempts with a name and a
  * password. Fails with `SecondFactor.Missing` if the password is not enough. While single sign-on is required, it
- * returns an account only to confirm its link.
+ * returns an account only to confirm a `change`.
  */
 export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | undefined, ApiError | StoreError> =>
   Effect.gen(function*() {

@@ -15,7 +15,11 @@ interface Needs extends Pick<Deps, "accounts"> {
   readonly oauth: OAuthStore["Service"]
 }
 
-const People = Schema.Struct({ count: Schema.Int, usernames: Schema.Array(Schema.String) })
+const People = Schema.Struct({
+  count: Schema.Int,
+  staff: Schema.Array(Schema.String),
+  others: Schema.Array(Schema.String)
+})
 
 const question = {
   name: "sso-lockouts",
@@ -32,7 +36,10 @@ const decode = Input.decoder(Schema.Struct({
 
 const sumOf = (all: ReadonlyArray<Lockouts>, kind: keyof Lockouts) => ({
   count: all.reduce((sum, one) => sum + one[kind].count, 0),
-  usernames: all.flatMap((one) => one[kind].usernames).toSorted().slice(0, lockoutNamesMax)
+  usernames: (["staff", "others"] as const).flatMap((part) => all.flatMap((one) => one[kind][part]).toSorted()).slice(
+    0,
+    lockoutNamesMax
+  )
 })
 
 export const make = (deps: Needs): Effect.Effect<Route, never, Scope.Scope> =>
@@ -60,6 +67,7 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Scope.Scope> =>
         return Answer.json({
           locked_out: sumOf(all, "lockedOut"),
           must_link: sumOf(all, "mustLink"),
+          changes_issuer: issuer !== (stored ?? ""),
           silent_datacenters: missing.map(({ error }) => error.datacenter)
         })
       }))

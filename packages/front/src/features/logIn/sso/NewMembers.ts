@@ -27,6 +27,7 @@ import * as Steps from "../Steps.ts"
 import { afterSignUp } from "../WebLogInRoutes.ts"
 import * as OpenId from "./OpenId.ts"
 import type { Profile } from "./Profiles.ts"
+import * as Requirement from "./Requirement.ts"
 
 const readForm = Input.texts("username", "agreement")
 const readKey = Input.tokens("key")
@@ -105,6 +106,13 @@ export const begin = (
   })
 }
 
+const isRequired = (deps: Needs): boolean => Requirement.providerOf(deps) !== undefined
+
+const addressTaken = (deps: Needs, words: Finish.Visit["words"], email: string, provider: string): string =>
+  isRequired(deps)
+    ? `${words.steps.addressRefused(email, words.taken)} ${StepPages.howToLink(words, provider)}`
+    : words.steps.addressTaken(email, provider)
+
 type Take = (visit: Finish.Visit, step: Steps.Step<"username">, provider: Provider) => Finish.Answering
 
 const create = (deps: Needs): Take => {
@@ -127,6 +135,7 @@ const create = (deps: Needs): Take => {
     const member = {
       key,
       provider: provider.name,
+      isRequired: isRequired(deps),
       username,
       hasAgreed,
       ...yield* inviterFields(deps, visit, invitation)
@@ -138,7 +147,7 @@ const create = (deps: Needs): Take => {
         ? words.steps.addressRefused(data.email, problems["email"])
         : explain(words, error)
       const problem = problems["email"] === words.taken
-        ? words.steps.addressTaken(data.email, provider.name)
+        ? addressTaken(deps, words, data.email, provider.name)
         : `${reason} ${help}`
       const refusal = {
         status: error.status,
@@ -196,8 +205,14 @@ const show = (deps: Needs): Take =>
     const invitation = yield* invitationOf(deps, data)
     yield* Proofs.ofInvitation(visit.request, invitation)
     const invited = yield* inviterFields(deps, visit, invitation)
-    const refusal = isTaken ? { problem: words.steps.addressTaken(email, name) } : {}
-    return StepPages.username(deps.settings, words, { key, provider: name, username, ...invited }, refusal)
+    const refusal = isTaken ? { problem: addressTaken(deps, words, email, name) } : {}
+    return StepPages.username(deps.settings, words, {
+      key,
+      provider: name,
+      isRequired: isRequired(deps),
+      username,
+      ...invited
+    }, refusal)
   })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -13,7 +13,6 @@ import { forRole } from "../../moderation/AdminAccess.ts"
 import * as LogInSchemas from "../LogInSchemas.ts"
 import * as Issuers from "./Issuers.ts"
 import * as OpenId from "./OpenId.ts"
-import * as Requirement from "./Requirement.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly featureLevels: Pick<FeatureLevelStore["Service"], "allEverywhere">
@@ -139,7 +138,7 @@ const setRequired = (deps: Needs): Route =>
       const provider = yield* deps.oauth.provider
       if (provider === undefined) return yield* Effect.fail(invalid("Set up a provider before you require it"))
       if (!(yield* deps.featureLevels.allEverywhere("requiredSignOn"))) return yield* Effect.fail(upgrading)
-      if (!Requirement.isLinked(yield* deps.oauth.methodNames(me.id), provider.issuer)) {
+      if (!(yield* deps.oauth.isLinked(me.id))) {
         return yield* Effect.fail(notLinked)
       }
       yield* Effect.mapError(deps.openId.discover(provider), (reason) => invalid(reason))

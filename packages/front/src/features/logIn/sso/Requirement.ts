@@ -4,7 +4,7 @@
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
-import type { Method, ProviderRule } from "@rookery/store/logIn/LogInStore"
+import type { ProviderRule } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FrontSettings } from "../../../Settings.ts"
@@ -14,9 +14,9 @@ export interface Needs {
   readonly ssoProvider: { readonly current: () => ProviderRule | undefined }
 }
 
-type Store = Pick<OAuthStore["Service"], "methodNames" | "providerRule">
+type Store = Pick<OAuthStore["Service"], "isLinked" | "providerRule">
 
-/** `linking`: the password leads to the provider, where the person links their identity, and to nothing else. */
+/** `linking`: the password leads to the provider, where the person links their identity. It gives no access. */
 export const uses = ["everything", "linking", "nothing"] as const
 export type Use = (typeof uses)[number]
 
@@ -30,17 +30,13 @@ export const providerOf = ({ settings, ssoProvider }: Needs): ProviderRule | und
   return provider?.isRequired === true && !isCopy ? provider : undefined
 }
 
-export const isLinked = (methods: ReadonlyArray<Pick<Method, "kind" | "name">>, issuer: string): boolean =>
-  methods.some(({ kind, name }) => kind === "sso" && name === issuer)
-
 /** Tell the result only to the staff, or to somebody who has proved that the account is theirs. */
 export const useOf = (deps: Needs & { readonly oauth: Store }, account: AccountId): Effect.Effect<Use, StoreError> =>
-  Effect.suspend(() => {
-    const provider = providerOf(deps)
-    return provider === undefined
+  Effect.suspend(() =>
+    providerOf(deps) === undefined
       ? Effect.succeed<Use>("everything")
-      : Effect.map(deps.oauth.methodNames(account), (all) => isLinked(all, provider.issuer) ? "nothing" : "linking")
-  })
+      : Effect.map(deps.oauth.isLinked(account), (isLinked) => isLinked ? "nothing" : "linking")
+  )
 
 /** `useOf` for mails and commands, which do not keep the provider in memory. */
 export const storedUseOf = (

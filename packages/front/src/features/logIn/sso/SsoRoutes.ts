@@ -10,6 +10,7 @@ import * as Output from "../../../http/Output.ts"
 import { alsoFor, documented, personal, type Request, type Route, withRateClass } from "../../../http/Route.ts"
 import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../../auth/Secrets.ts"
+import { anyAccount } from "../../RouteSteps.ts"
 import * as BrowserSession from "../BrowserSession.ts"
 import * as Finish from "../Finish.ts"
 import * as MethodChanges from "../MethodChanges.ts"
@@ -71,6 +72,13 @@ interface Member {
   readonly linkingKey?: string
 }
 
+/**
+ * Whether the provider must ask who is there. A required link cannot be undone, so it must not go to whoever is still
+ * logged in at the provider on a shared computer.
+ */
+const isFresh = (deps: Needs, purpose: AtProvider["data"]["purpose"]): boolean =>
+  purpose === "confirm" || (purpose !== "log in" && Requirement.providerOf(deps) !== undefined)
+
 /** Returns the address of the provider's page. */
 const begin = (
   deps: Needs,
@@ -97,7 +105,7 @@ const begin = (
     const state = yield* Steps.save(deps, Steps.make("provider", browser, member?.account ?? null, data))
     return yield* orRefuse(
       request,
-      deps.openId.addressFor(provider, { ...data, state, isFresh: purpose === "confirm" })
+      deps.openId.addressFor(provider, { ...data, state, isFresh: isFresh(deps, purpose) })
     )
   })
 
@@ -152,10 +160,11 @@ const finish = (
       yield* Finish.logFailure(request, way, `the provider sent ${error}: ${description}`.slice(0, reasonMax))
       return declined.has(error) ? stop(403, texts.cancelled) : yield* Effect.fail(providerFailed)
     }
-    const attempt = { ...step.data, state: step.key, isFresh: purpose === "confirm" }
+    const attempt = { ...step.data, state: step.key, isFresh: isFresh(deps, purpose) }
     const person = yield* orRefuse(request, deps.openId.identify(provider, attempt, request.rawQuery))
     if (purpose === "log in") return yield* logIn(deps, visit, step, person)
     const account = step.account!
+    if (purpose !== "confirm" && attempt.isFresh && person.isStale) return stop(403, texts.notAskedAgain)
     if (purpose === "link") {
       const isLinked = yield* link(deps, request, account, person)
       return isLinked ? goTo(to) : stop(409, texts.linkedToOther, texts.useOtherIdentity)
@@ -172,6 +181,7 @@ const finish = (
     }
     // Even without the time of a log-in, a token was not enough: this browser has the person's session at the provider.
     if (person.isStale) return stop(403, texts.notAskedAgain)
+    yield* deps.oauth.useIdentity(account)
     yield* Steps.saveForToken(deps.oauth, "confirmed", tokenHash, account, {})
     return goTo(to)
   })
@@ -190,7 +200,7 @@ const comeBack = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
 const fromPage = (
   deps: Needs,
   visit: Finish.Visit,
-  purpose: Exclude<AtProvider["data"]["purpose"], "link">,
+  purpose: "confirm" | "log in",
   member?: Member
 ): Finish.Answering => {
   const { browser, request, words } = visit
@@ -201,20 +211,25 @@ const fromPage = (
   return explained(
     deps,
     visit,
-    startOf({ ...member, purpose, to: Finish.destinationOf(request) }, readInvitation(request.fields).invite_code),
+    startOf({ purpose, to: Finish.destinationOf(request) }, readInvitation(request.fields).invite_code),
     leave
   )
 }
 
-const linkBrowser = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
-  Effect.flatMap(findLinking(deps, visit, readLinkingKey(visit.request.fields).key), (step) =>
-    step === undefined
-      ? Effect.succeed(Finish.withoutStep(deps, visit))
-      : fromPage(deps, visit, "link and log in", {
-        account: step.account!,
-        hash: Steps.holderOf(visit.browser),
-        linkingKey: step.key
-      }))
+const offerLinking = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
+  Effect.gen(function*() {
+    const { browser, request, words } = visit
+    const step = yield* findLinking(deps, visit, readLinkingKey(request.fields).key)
+    const provider = deps.ssoProvider.current()
+    if (step === undefined || provider === undefined) return Finish.withoutStep(deps, visit)
+    const member = { account: step.account!, hash: Steps.holderOf(browser), linkingKey: step.key }
+    const { username } = yield* anyAccount(deps, member.account)
+    const page = Effect.map(
+      begin(deps, request, browser, "link and log in", member),
+      (url) => StepPages.linking(deps.settings, words, provider.name, username, url)
+    )
+    return yield* explained(deps, visit, Paths.withQuery(Paths.ssoLinking, { key: step.key }), page)
+  })
 
 /** Suspended and frozen people get no token, so their browser is confirmed. */
 const confirmBrowser = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
@@ -231,7 +246,7 @@ const fromApp = (deps: Needs, purpose: "confirm" | "link", summary: string): Rou
       personal("POST", `${Paths.sso}/${purpose}`, "write", (request, me) =>
         Effect.gen(function*() {
           if (purpose === "link") {
-            yield* Confirmation.confirm(deps, request, me, readPassword(request.fields).password, true)
+            yield* Confirmation.confirm(deps, request, me, readPassword(request.fields).password, "link")
             yield* MethodChanges.count(deps, me.id)
           }
           const browser = yield* BrowserSession.read(deps, request)
@@ -271,8 +286,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: Finish.readDestination,
     answer: Output.page
   }),
-  documented(Finish.pageRoute(deps, "GET", Paths.ssoLinking, (visit) => linkBrowser(deps, visit)), {
-    summary: "Leads somebody who must link their account to the provider, after their password",
+  documented(Finish.pageRoute(deps, "GET", Paths.ssoLinking, (visit) => offerLinking(deps, visit)), {
+    summary: "The page that follows the password of somebody who must link their account",
     input: readLinkingKey,
     answer: Output.page
   }),

@@ -15,7 +15,6 @@ import { problemOf } from "../../auth/AuthorizeRoutes.ts"
 import type { BrowserSession } from "../../logIn/BrowserSession.ts"
 import * as Confirmation from "../../logIn/passwords/Confirmation.ts"
 import * as Paths from "../../logIn/Paths.ts"
-import * as Requirement from "../../logIn/sso/Requirement.ts"
 import * as Steps from "../../logIn/Steps.ts"
 import { html, type Markup } from "../../pages/Html.ts"
 
@@ -36,7 +35,7 @@ const proofPart = (deps: Needs, words: Words, browser: BrowserSession, username:
     if (yield* Steps.findForToken(deps.oauth, "confirmed", Steps.holderOf(browser))) return button
     const provider = deps.ssoProvider.current()
     const methods = yield* deps.oauth.methods(found.id)
-    return provider !== undefined && Requirement.isLinked(methods, provider.issuer)
+    return provider !== undefined && methods.some(({ kind, name }) => kind === "sso" && name === provider.issuer)
       ? html`<p>${texts.unconfirmed}</p><p><a class="way" href="${
         Paths.withQuery(Paths.ssoConfirm, { to: statusPath })
       }">${texts.confirmWith(provider.name)}</a></p>`
@@ -67,7 +66,14 @@ export const remove = (
   password: string
 ): Effect.Effect<void, ApiError | StoreError> =>
   Effect.flatMap(
-    Confirmation.confirmAs(deps, request, account, { hash: Steps.holderOf(browser), device: browser.device }, password),
+    Confirmation.confirmAs(
+      deps,
+      request,
+      account,
+      { hash: Steps.holderOf(browser), device: browser.device },
+      password,
+      "deletion"
+    ),
     (found) => OwnRemoval.remove(deps, found)
   )
 

@@ -25,7 +25,8 @@ const sso = "/api/x/admin/sso"
 
 const refusalOf = ({ headers, status }: Reply) => [status, headers.get(ErrorCodes.header)]
 
-const linkIn = ({ text }: Page): string => /href="(\/log-in\/sso\/linking[^"]*)"/.exec(text)![1]!
+/** The address of the page's main link. */
+const linkIn = ({ text }: Page): string => /class="way" href="([^"]*)"/.exec(text)![1]!.replaceAll("&amp;", "&")
 
 /** The owner olga and the member lia are linked. The member ann is not. */
 const setUp = Effect.fnUntraced(function*(client: Client, sql: SqlClient.SqlClient) {
@@ -48,8 +49,8 @@ const setUp = Effect.fnUntraced(function*(client: Client, sql: SqlClient.SqlClie
   })
   const link = Effect.fnUntraced(
     function*(visitor: Effect.Success<ReturnType<typeof makeVisitor>>, page: Page, subject: string) {
-      const { location } = yield* visitor.visit(linkIn(page))
-      return yield* visitor.visit(yield* provider.logIn(location!, subject))
+      assert.include(linkIn(page), "prompt=login")
+      return yield* visitor.visit(yield* provider.logIn(linkIn(page), subject))
     }
   )
   return { client, sql, provider, olga, ann, lia, require, grant, byPassword, link }
@@ -89,7 +90,7 @@ it.live("a password or a passkey leads only to linking, after the second factor"
     assert.strictEqual((yield* linked.submit(page, { username: "lia", password })).status, 403)
     const byPasskey = Effect.fnUntraced(function*(passkey: typeof annsKey) {
       const form = yield* linked.visit("/log-in/passkey")
-      return yield* linked.submit(form, { credential: passkey.get(form) })
+      return yield* linked.send(form, { credential: passkey.get(form) })
     })
     assert.strictEqual((yield* byPasskey(liasKey)).status, 403)
     assert.include((yield* byPasskey(annsKey)).text, "Link School")
@@ -98,16 +99,17 @@ it.live("a password or a passkey leads only to linking, after the second factor"
     // A log-in that began before the change ends in linking too.
     const earlier = yield* begun.send(begun.arrived, { otp: codes[0]! })
     assert.isUndefined(yield* begun.who)
-    const atProvider = (yield* begun.visit(linkIn(earlier))).location!
+    const atProvider = linkIn(earlier)
 
     const unlinked = yield* byPassword("ann")
     assert.notInclude(unlinked.arrived.text, "Link School")
     const offer = yield* unlinked.send(unlinked.arrived, { otp: next })
     assert.isUndefined(yield* unlinked.who)
-    assert.strictEqual((yield* linked.visit(linkIn(offer))).status, 410, "in another browser")
     const taken = yield* link(unlinked, offer, "lia")
-    assert.deepStrictEqual([taken.status, linkIn(taken)], [409, linkIn(offer)])
-    assert.match((yield* link(unlinked, offer, "ann")).location!, /^\/oauth\/authorize\?client_id=/)
+    assert.strictEqual(taken.status, 409)
+    assert.strictEqual((yield* linked.visit(linkIn(taken))).status, 410, "in another browser")
+    const reloaded = yield* unlinked.visit(linkIn(taken))
+    assert.match((yield* link(unlinked, reloaded, "ann")).location!, /^\/oauth\/authorize\?client_id=/)
     assert.strictEqual((yield* verify(client, yield* unlinked.token)).body.username, "ann")
 
     // The password cannot replace the identity.
@@ -119,6 +121,7 @@ it.live("a password or a passkey leads only to linking, after the second factor"
 
 it.live("people stay logged in, and confirm changes at the provider", () =>
   withSchool(Effect.fnUntraced(function*({ ann, client, lia, provider, require }) {
+    const leaver = yield* client.signUp("leaver")
     yield* require()
     const change = (token: string, path: string) =>
       client.call("POST", path, { token, json: { password, new_password: "staple battery" } })
@@ -126,7 +129,8 @@ it.live("people stay logged in, and confirm changes at the provider", () =>
     for (const path of [`${own}/totp/new`, "/api/x/account/password"]) {
       assert.deepStrictEqual(refusalOf(yield* change(ann.token, path)), [403, "link_required"])
     }
-    assert.strictEqual((yield* fromSettings(client, provider, ann.token, "link", "ann")).location, "/settings")
+    assert.strictEqual((yield* fromSettings(client, provider, ann.token, "link", "ann", true)).location, "/settings")
+    assert.strictEqual((yield* change(leaver.token, "/api/x/account/delete")).status, 200)
 
     const { methods: [{ id }], password_use: use } = yield* client.ok("GET", own, { token: lia.token })
     assert.strictEqual(use, "nothing")
@@ -199,7 +203,7 @@ it.live("sign-up and mailed links follow the rule", () =>
     ))))
 
 it.live("the owner learns who would be locked out, and cannot lock herself out", () =>
-  withSchool(Effect.fnUntraced(function*({ client, grant, olga, provider, require, sql }) {
+  withSchool(Effect.fnUntraced(function*({ byPassword, client, grant, olga, provider, require, sql }) {
     const zoe = yield* signOn(client, provider, "zoe")
     yield* zoe.send(zoe.arrived, { username: "zoe", agreement: "1" })
     const [bot, gone] = [yield* client.signUp("app_user"), yield* client.signUp("suspended")]
@@ -216,6 +220,10 @@ it.live("the owner learns who would be locked out, and cannot lock herself out",
     assert.deepStrictEqual(yield* lockouts(`issuer=${second.issuer}`), [[], ["zoe"]])
     assert.deepStrictEqual(yield* lockouts(""), [[], ["zoe"]])
 
+    const changes = (issuer: string) =>
+      Effect.map(olga.as("GET", `${sso}/lockouts?issuer=${issuer}`), ({ body }) => body.changes_issuer)
+    assert.deepStrictEqual([yield* changes(`${provider.issuer}/`), yield* changes(second.issuer)], [false, true])
+
     const isRequired = (reply: Reply): boolean => reply.body.provider.required
     const turnOn = olga.as("PATCH", sso, { required: true })
     yield* require()
@@ -227,14 +235,24 @@ it.live("the owner learns who would be locked out, and cannot lock herself out",
     assert.deepStrictEqual(refusalOf(yield* turnOn), [422, "link_required"])
     assert.strictEqual((yield* grant("olga")).status, 200)
 
+    // A link counts for another client only once it has been used there.
+    yield* olga.as("PUT", sso, { ...provider.settings, client_id: "other" })
+    assert.deepStrictEqual(refusalOf(yield* turnOn), [422, "link_required"])
     yield* olga.as("PUT", sso, provider.settings)
+    assert.deepStrictEqual(yield* lockouts(`issuer=${provider.issuer}&required=true`), [["olga", "ann", "lia"], []])
+    yield* signOn(client, provider, "olga")
     yield* require()
+    assert.include((yield* byPassword("lia")).arrived.text, "Link School")
+    yield* signOn(client, provider, "lia")
+    assert.strictEqual((yield* byPassword("lia")).arrived.status, 403)
+
     yield* olga.as("DELETE", sso)
     assert.strictEqual((yield* grant("olga")).status, 200)
     assert.strictEqual((yield* turnOn).status, 422)
     assert.isFalse(isRequired(yield* olga.as("PUT", sso, provider.settings)))
 
     // What the operator's command does.
+    yield* fromSettings(client, provider, olga.token, "confirm", "olga")
     yield* require()
     assert.strictEqual((yield* grant("olga")).status, 400)
     yield* OAuthStore.use((oauth) => oauth.allowPasswords({ by: null, reason: "" }))
