@@ -109,6 +109,11 @@ const renaming = Effect.fnUntraced(
       east.ok("GET", `/api/v1/statuses/${soup.id}`),
       ({ url }) => url.includes("@robert/")
     )
+    yield* until(
+      "the mention has the new name",
+      east.ok("GET", `/api/v1/statuses/${message.id}`, as("ann")),
+      ({ mentions }) => mentions[0].acct === "robert"
+    )
     assert.include((yield* exportFrom(all[0]!, "jsonl")).text, "@robert Psst!!")
 
     const race = yield* Effect.forEach(["ann", "cat"], (id) => rename(id, "first"), { concurrency: 2 })

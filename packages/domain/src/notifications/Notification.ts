@@ -47,7 +47,8 @@ export const descriptions = {
   "owned_group.deletion": { number: 25, ...fromStaff, entity: "deleted_group" },
   "account.return": { number: 26, ...fromStaff, entity: "backup" },
   "group.owner": { number: 27, ...inGroup },
-  "group.moderator": { number: 28, ...inGroup }
+  "group.moderator": { number: 28, ...inGroup },
+  "account.rename": { number: 29, ...fromStaff, entity: "username_change" }
 } as const satisfies Record<string, Description>
 
 export type NotificationKind = keyof typeof descriptions

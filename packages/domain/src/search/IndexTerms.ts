@@ -9,6 +9,8 @@ export const author = (id: bigint): string => `:u${id}`
 export const language = (code: string): string => `:l${code.toLowerCase()}`
 export const tag = (key: string): string => `#${key}`
 export const mention = (name: string): string => `@${name.toLowerCase()}`
+/** The username in the term of a mention. Undefined for any other term. */
+export const mentionedIn = (term: string): string | undefined => term.startsWith("@") ? term.slice(1) : undefined
 export const link = ":link"
 export const media = ":media"
 export const video = ":video"

@@ -33,6 +33,8 @@ export type Condition =
     /** The form of the term before migration 0042, if it differs. */
     readonly earlier?: string
     readonly outdated?: string
+    /** Terms that match too: for a mention, the other names of its account. */
+    readonly others?: ReadonlyArray<string>
     /** A post with this term does not meet the condition. */
     readonly unless?: string
     readonly isNot: boolean

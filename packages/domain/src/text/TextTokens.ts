@@ -207,13 +207,15 @@ export interface EditedPost {
 
 /**
  * Like `namesOf`, for the new text of a post. Mentioned people may read a private post. So a name that was in its text
- * without being a mention, as `多谢@bob` was in earlier versions, becomes one only if the author sets it apart: `多谢
- * @bob`.
+ * without being a mention, as `多谢@bob` was in earlier versions, becomes one only if the edit sets it apart: `多谢
+ * @bob`. A name that stood apart before stays plain, since it may have passed to a stranger meanwhile.
  */
 export const namesAfterEdit = (text: string, host: string, before: EditedPost): ReadonlyArray<string> => {
   if (before.visibility === "public" || before.visibility === "unlisted") return namesOf(text, host)
   const plain = new Set(parse(before.text).flatMap((item) => item.kind === "mention" ? [item.name.toLowerCase()] : []))
   for (const { username } of before.mentions) plain.delete(username.toLowerCase())
-  for (const name of namesSetApart(text, parse(text))) plain.delete(name)
+  const [apart, wereApart] = [text, before.text].map((one) => namesSetApart(one, parse(one)))
+  const countOf = (name: string, names: ReadonlyArray<string>): number => names.filter((one) => one === name).length
+  for (const name of apart!) if (countOf(name, apart!) > countOf(name, wereApart!)) plain.delete(name)
   return namesOf(text, host).filter((name) => !plain.has(name))
 }

@@ -66,6 +66,7 @@ export const sanctions: Texts["sanctions"] = {
     owner: "Du bist jetzt Inhaber dieses Servers"
   },
   groupDeleted: (name: string) => `Deine Gruppe ${name} wurde gelöscht`,
+  renamed: (name: string) => `Dein Benutzername ist jetzt ${name}. Melde dich künftig damit an`,
   broughtBack: (day: string) =>
     `Dein Konto wurde aus einer Sicherung vom ${day} zurückgeholt. Prüfe dein Passwort, deine Blockierungen und deine Follower`,
   appeals: {

@@ -83,6 +83,7 @@ export const sanctions = {
     owner: "You are now an owner of this server"
   },
   groupDeleted: (name: string) => `Your group ${name} was deleted`,
+  renamed: (name: string) => `Your username is now ${name}. Use it to log in`,
   broughtBack: (day: string) =>
     `Your account was brought back from a backup of ${day}. Check your password, your blocks and your followers`,
   appeals: {

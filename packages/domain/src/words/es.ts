@@ -66,6 +66,7 @@ export const sanctions: Texts["sanctions"] = {
     owner: "Ahora eres propietario de este servidor"
   },
   groupDeleted: (name: string) => `Se ha eliminado tu grupo ${name}`,
+  renamed: (name: string) => `Tu nombre de usuario ahora es ${name}. Úsalo para iniciar sesión`,
   broughtBack: (day: string) =>
     `Tu cuenta se ha recuperado de una copia de seguridad del ${day}. Revisa tu contraseña, tus bloqueos y tus seguidores`,
   appeals: {

@@ -66,6 +66,7 @@ export const sanctions: Texts["sanctions"] = {
     owner: "このサーバーのオーナーになりました"
   },
   groupDeleted: (name: string) => `あなたのグループ ${name} は削除されました`,
+  renamed: (name: string) => `ユーザー名が ${name} に変更されました。今後はこの名前でログインしてください`,
   broughtBack: (day: string) =>
     `あなたのアカウントは ${day} のバックアップから復元されました。パスワード、ブロック、フォロワーを確認してください`,
   appeals: {

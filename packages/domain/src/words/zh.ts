@@ -53,6 +53,7 @@ export const sanctions: Texts["sanctions"] = {
     owner: "你现在是本站站长"
   },
   groupDeleted: (name: string) => `你的群组 ${name} 已被删除`,
+  renamed: (name: string) => `你的用户名已改为 ${name}。请使用它登录`,
   broughtBack: (day: string) => `你的账号已从 ${day} 的备份中恢复。请检查你的密码、屏蔽列表和粉丝`,
   appeals: { pending: "申诉正在等待处理", approved: "申诉已通过", rejected: "申诉已被驳回" },
   title: "账号状态",

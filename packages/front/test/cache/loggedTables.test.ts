@@ -17,6 +17,7 @@ const withoutTrigger = {
   ],
   "the bus announces new posts, and the trigger on posts logs deletions": ["group_counts", "quote_counts"],
   "these only decide whether a post is checked for replies": ["early_replies", "gossip_datacenters", "table_fills"],
+  "a move ends with the deletion of the former account": ["account_moves"],
   "the emoji of a like changes no count": ["remote_likes"],
   "tokens are loaded again each day": ["app_active_days"]
 }
@@ -26,7 +27,7 @@ it.live("each table that a renewed cache reads has a trigger for the change log,
     const sql = yield* SqlClient.SqlClient
     const ann = yield* client.signUp("ann")
     yield* client.ok("POST", "/api/v2/filters", { token: ann.token, json: { title: "None", context: ["home"] } })
-    for (const text of ["one", "two"]) {
+    for (const text of ["one", "two @ann"]) {
       yield* client.ok("POST", `/api/v1/statuses/${(yield* client.post(ann, text)).id}/favourite`, ann)
     }
     yield* sql`SELECT FROM log_cache_change('all', '')`

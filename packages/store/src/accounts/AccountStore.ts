@@ -207,12 +207,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           ([row]) => row && accountOf(row)
         ),
       /** Returns whom a text with these names mentions. For an edit, `before` has the post's earlier mentions. */
-      mentioned: (keys: ReadonlyArray<string>, before: ReadonlyArray<Mention>): Sql<ReadonlyArray<Mention>> => {
-        const wanted = sql`SELECT 0 AS post_id, unnest(${texts(keys.map(storable))}) AS key`
-        const json = JSON.stringify(before.map(({ id, username }) => ({ id: String(id), username })))
-        return sql<Mention>`
-          SELECT account AS id, username FROM (${NameSql.mentioned(sql, wanted, sql`${json}::text::jsonb`)}) n`
-      },
+      mentioned: (keys: ReadonlyArray<string>, before: ReadonlyArray<Mention>) =>
+        NameSql.mentionedBy(sql, keys, before),
+      currentNames: (ids: ReadonlyArray<AccountId>) => NameSql.currentNames(sql, ids),
+      /** In lower case, also those that lead nowhere. */
+      formerNames: (id: AccountId): Sql<ReadonlyArray<string>> =>
+        Effect.map(
+          sql<{ key: string }>`SELECT username_key AS key FROM former_usernames WHERE account = ${id}`,
+          (rows) => rows.map(({ key }) => key)
+        ),
+      /** Those of the keys that are former names and lead nowhere, with their accounts. */
+      withoutRedirect: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<Mention>> => sql<Mention>`
+          SELECT account AS id, username FROM former_usernames f WHERE username_key = ANY(${texts(keys)})
+            AND NOT redirects AND (SELECT id FROM accounts WHERE username_key = f.username_key) IS NULL`,
       /**
        * Those of the keys of usernames that lead to no account here. A disabled copy of a remote account does not
        * count, since its own datacenter may have approved or confirmed the account by now.

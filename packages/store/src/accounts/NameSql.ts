@@ -1,5 +1,10 @@
 /** Finds accounts by their usernames, also by those that they had before a rename. */
+import type { CurrentNames } from "@rookery/domain/accounts/CurrentNames"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Mention } from "@rookery/domain/posts/Post"
+import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
+import { int8s, type Sql, storable, texts } from "../db/Statement.ts"
 
 /** SQL condition: the key is the former name of an account. Such a name stays taken, even if it leads nowhere. */
 export const isFormerName = (key: string): string =>
@@ -34,3 +39,31 @@ export const mentioned = (
       ORDER BY rank LIMIT 1
     ) k WHERE (SELECT disabled_at IS NULL FROM accounts WHERE id = k.id) ORDER BY w.post_id, k.id, k.rank`
 }
+
+/** Returns whom a text with these names mentions. For an edit, `before` has the post's earlier mentions. */
+export const mentionedBy = (
+  sql: SqlClient.SqlClient,
+  keys: ReadonlyArray<string>,
+  before: ReadonlyArray<Mention>
+): Sql<ReadonlyArray<Mention>> => {
+  const wanted = sql`SELECT 0 AS post_id, unnest(${texts(keys.map(storable))}) AS key`
+  const json = JSON.stringify(before.map(({ id, username }) => ({ id: String(id), username })))
+  return sql<Mention>`SELECT account AS id, username FROM (${mentioned(sql, wanted, sql`${json}::text::jsonb`)}) n`
+}
+
+/**
+ * A person who has moved to another datacenter has the name of their new account. A remote account whose profile has not
+ * arrived is left out.
+ */
+export const currentNames = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<CurrentNames> =>
+  Effect.map(
+    sql<{ id: AccountId; username: string | null }>`
+      SELECT i.id, CASE WHEN NOT a.gone THEN a.username ELSE (
+        SELECT nullif(username, '') FROM accounts
+        WHERE NOT gone AND id = (SELECT successor FROM account_moves WHERE former = i.id)
+      ) END AS username
+      FROM unnest(${int8s(ids)}) i (id)
+      LEFT JOIN LATERAL (SELECT username, gone FROM accounts WHERE id = i.id OFFSET 0) a ON true
+      WHERE NOT is_remote(i.id) OR a.gone OR a.username <> ''`,
+    (rows) => new Map(rows.map(({ id, username }) => [id, username]))
+  )

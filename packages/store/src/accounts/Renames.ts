@@ -1,6 +1,7 @@
 /** Changes the username of an account of this datacenter. */
 import { formerNamesMax } from "@rookery/domain/accounts/Usernames"
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { Data, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
@@ -54,6 +55,12 @@ const reserveFormer = Effect.fnUntraced(function*(
   if (added.length === 0) return yield* new Refused({ result: "TooMany" })
 })
 
+/** The subject of the notification is the log's entry about the rename. */
+const notify = (sql: SqlClient.SqlClient, account: AccountId) => sql`
+  SELECT notify_about(ARRAY[account], ${numberOf("account.rename")}::int, id, account, NULL) FROM (
+    SELECT id, account FROM moderation_log WHERE account = ${account} AND action = 'rename_account' ORDER BY id DESC LIMIT 1
+  ) entry`
+
 const write = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, wanted: Rename, key: string) {
   const { account, audit, redirects, username } = wanted
   const [before] = yield* lock(sql, account)
@@ -65,8 +72,8 @@ const write = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, wanted: Rena
   // Waiting mails find their account by its name.
   yield* sql`UPDATE mails SET login = ${username} WHERE lower(login) = ${before.key}`
   if (key !== before.key) yield* reserveFormer(sql, wanted, before, key)
-  if (audit.by !== account) yield* AccessMails.queue(sql, account, "renamed")
   yield* ModerationLog.record(sql, audit, "rename_account", { account, subject: `${before.username} → ${username}` })
+  if (audit.by !== account) yield* Effect.andThen(AccessMails.queue(sql, account, "renamed"), notify(sql, account))
   return "Done"
 })
 

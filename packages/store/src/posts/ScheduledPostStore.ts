@@ -6,7 +6,7 @@ import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import type { Media, MediaEdit } from "@rookery/domain/media/Media"
-import { PostDraft } from "@rookery/domain/posts/Post"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import { Context, Effect, Exit, Schema } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
@@ -20,6 +20,7 @@ import { isFree } from "../media/PublishMedia.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as FailedPosts from "./FailedPosts.ts"
+import * as ScheduledMentions from "./scheduled/ScheduledMentions.ts"
 
 export interface ScheduledPost {
   readonly id: bigint
@@ -75,11 +76,7 @@ export const publishKeyOf = (id: bigint): string => `s:${id}`
 /** Days that a refused post is kept, so that its author can schedule it again. */
 export const refusedDays = 30
 
-/** Stores every field of a draft, so a new field needs no change here. */
-const Draft = Schema.toCodecJson(PostDraft)
-const encodeDraft = Schema.encodeSync(Draft)
-const draftOf = Schema.decodeUnknownSync(Draft)
-const isDraft = (draft: unknown): boolean => Exit.isSuccess(Schema.decodeUnknownExit(Draft)(draft))
+const isDraft = (draft: unknown): boolean => Exit.isSuccess(Schema.decodeUnknownExit(ScheduledMentions.Stored)(draft))
 
 interface Row {
   readonly id: bigint
@@ -90,9 +87,11 @@ interface Row {
   readonly failure: string | null
 }
 
-const postOf = ({ draft, failure, hasFailed, id, media, scheduledAt }: Row): ScheduledPost => ({
+const postOf = (
+  { draft, failure, hasFailed, id, media, scheduledAt }: Row & { readonly draft: PostDraft }
+): ScheduledPost => ({
   id,
-  draft: draftOf(draft),
+  draft,
   media: mediaOf(media),
   scheduledAt: scheduledAt.getTime(),
   ...hasFailed && { failure: ScheduleFailures.of(failure) }
@@ -150,7 +149,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
   const where = Effect.fnUntraced(function*(account: AccountId, condition: Statement.Fragment) {
     const rows = yield* sql<Row>`
       SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE account = ${account} AND ${condition}`
-    const posts = rows.map(postOf)
+    const posts = (yield* ScheduledMentions.decoded(sql, rows)).map(postOf)
     const ids = posts.flatMap(({ draft }) => Groups.of(draft) ?? [])
     const groups = ids.length === 0 ? [] : yield* GroupNames.destinations(sql, account, ids)
     return posts.map((post): ScheduledPost => {
@@ -192,11 +191,10 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       if (!(yield* holdMedia(sql, account, draft.media ?? [], []))) return "NoMedia"
       const media = int8s(draft.media ?? [])
       const at = new Date(scheduledAt)
+      const stored = yield* ScheduledMentions.jsonOf(sql, draft)
       const [row] = yield* sql<{ id: bigint }>`
         INSERT INTO scheduled_posts (account, scheduled_at, attempt_at, draft, media, request_key)
-        VALUES (${account}, ${at}, ${at}, ${JSON.stringify(encodeDraft(draft))}::jsonb, ${media}, ${
-          storable(requestKey)
-        })
+        VALUES (${account}, ${at}, ${at}, ${stored}::jsonb, ${media}, ${storable(requestKey)})
         RETURNING id`
       return (yield* find(account, row!.id))!
     })
@@ -224,10 +222,11 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       if (row.begun) return "Begun"
       if (refusal !== undefined) return refusal
       if (draft !== undefined) {
-        if (!isDeepStrictEqual(draftOf(row.draft), basis)) return "Outdated"
+        const [current] = yield* ScheduledMentions.decoded(sql, [row])
+        if (!isDeepStrictEqual(current!.draft, basis)) return "Outdated"
         const media = draft.media ?? []
         if (!(yield* holdMedia(sql, account, media, row.media.map(BigInt)))) return "NoMedia"
-        const stored = JSON.stringify(encodeDraft(draft))
+        const stored = yield* ScheduledMentions.jsonOf(sql, draft)
         yield* sql`UPDATE scheduled_posts SET draft = ${stored}::jsonb, media = ${int8s(media)} WHERE id = ${id}`
       }
       for (const { id: attachment, ...details } of edits) yield* updateDetails(sql, account, attachment, details)
@@ -269,7 +268,7 @@ const forRunners = (sql: SqlClient.SqlClient) => {
    * then.
    */
   const claim = (limit: number, claimMillis: number) =>
-    Effect.map(
+    Effect.flatMap(
       sql<Omit<DuePost, "draft"> & { draft: unknown }>`
         WITH due AS MATERIALIZED (
           SELECT id FROM scheduled_posts WHERE attempt_at <= clock_timestamp() ORDER BY attempt_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
@@ -282,8 +281,7 @@ const forRunners = (sql: SqlClient.SqlClient) => {
         SELECT id, account, draft, ${sql.literal(isFrozen("claimed.account"))} AS "isFrozen",
           extract(epoch FROM now() - scheduled_at)::float8 * 1000 AS "lateMillis" FROM claimed`,
       // During an upgrade, an older process may not understand a draft. Others then publish it.
-      (rows) =>
-        rows.filter(({ draft }) => isDraft(draft)).map((row): DuePost => ({ ...row, draft: draftOf(row.draft) }))
+      (rows) => ScheduledMentions.decoded(sql, rows.filter(({ draft }) => isDraft(draft)))
     )
 
   /** The client's key passes to the published post, so that a late repeat of its request makes no second one. */

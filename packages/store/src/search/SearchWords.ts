@@ -139,7 +139,8 @@ const markedLanguages = Alphabets.markedLanguages.map(IndexTerms.language)
 
 const matching = (one: Condition): string => {
   if (one.kind === "term") {
-    const term = orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
+    const present = [either(one.term, one.earlier), ...(one.others ?? []).map(quoted)].join(" | ")
+    const term = orUnless(present, one.outdated && quoted(one.outdated), [IndexTerms.current])
     return one.unless === undefined ? term : `(${term}) & !${quoted(one.unless)}`
   }
   const reading = (words: ReadonlyArray<SearchText.Word>): string =>

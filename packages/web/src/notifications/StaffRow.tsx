@@ -16,9 +16,9 @@ interface StaffRowProps {
   readonly children: ReactNode
 }
 
-/** About a role, a deleted group, or a sanction of the reader or their group. A group has no page of sanctions, so the message is here. */
+/** About a role, a username, a deleted group, or a sanction of the reader or their group. A group has no page of sanctions, so the message is here. */
 const Decision = (
-  { group: { backup, deletedGroup, kind, moderationWarning, roleChange } }: Pick<StaffRowProps, "group">
+  { group: { backup, deletedGroup, kind, moderationWarning, roleChange, usernameChange } }: Pick<StaffRowProps, "group">
 ): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const { warned } = useTexts("reports", reports)
@@ -26,6 +26,13 @@ const Decision = (
     return (
       <Sentence text={texts.groupDeleted}>
         <bdi className="name">@{deletedGroup.username}</bdi>
+      </Sentence>
+    )
+  }
+  if (usernameChange) {
+    return (
+      <Sentence text={texts.renamed}>
+        <bdi className="name">@{usernameChange.username}</bdi>
       </Sentence>
     )
   }

@@ -12,7 +12,7 @@ export interface Question {
   readonly mayLeaveOut: boolean
 }
 
-/** Whether the text names an earlier recipient of the post. After a rename, a lookup may not find that name. */
+/** Whether the text names an earlier recipient of the post. A lookup leaves out a suspended one. */
 const keepsRecipient = async (api: Api, post: string, names: ReadonlyArray<string>): Promise<boolean> =>
   (await api.v1.statuses.$select(post).fetch()).mentions.some(({ acct }) => names.includes(acct.toLowerCase()))
 

@@ -84,6 +84,7 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   await members("GET v1/accounts/lookup?acct=confectioner")
   await olga(`POST x/admin/accounts/${spread.account.id}/rename`, { username: "Baker", redirect: false })
   await settle()
+  await cook("GET v1/notifications?types[]=account.rename")
   await members("GET v1/accounts/lookup?acct=confectioner", undefined, refused)
   for (const id of [42, 43]) await server(`GET x/app/accounts/${id}/archive`)
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)

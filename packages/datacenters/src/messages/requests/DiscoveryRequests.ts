@@ -36,6 +36,7 @@ const Condition = Schema.Union([
     term: Text,
     earlier: maybe(Text),
     outdated: maybe(Text),
+    others: maybe(List(Text)),
     unless: maybe(Text),
     isNot: Flag
   })

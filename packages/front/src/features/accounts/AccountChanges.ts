@@ -11,6 +11,7 @@ type Changed = Pick<AccountRow, "id" | "no">
 export const profile = (deps: Pick<Deps, "bus" | "hydration">, { id, no }: Changed): Effect.Effect<void> =>
   Effect.suspend(() => {
     deps.hydration.dropAccountNo(no)
+    deps.hydration.dropAccount(id)
     return Invalidations.announce(deps, { _tag: "AccountChanged", accountIds: [String(id)] })
   })
 

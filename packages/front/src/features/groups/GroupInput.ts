@@ -202,8 +202,12 @@ const asEditedMessage = Effect.fnUntraced(function*(deps: EditNeeds, post: Post,
   const added = mentions.filter((name) => !post.mentions.some(({ username }) => username.toLowerCase() === name))
   const [parent] = post.replyTo === null || added.length === 0 ? [] : yield* deps.hydration.posts([post.replyTo])
   if (parent?.group === undefined || !Audience.isPrivateGroup(audienceOf(parent))) return mentions
-  const members = yield* asMessage(deps, parent.group.row.id, added)
-  return mentions.filter((name) => !added.includes(name) || members.includes(name))
+  const group = parent.group.row.id
+  const kept = yield* Effect.filter(
+    yield* peopleNamed(deps, mentions, post.mentions),
+    ({ id }) => post.mentions.some((one) => one.id === id) ? Effect.succeed(true) : deps.groups.isMember(group, id)
+  )
+  return kept.map(({ username }) => username.toLowerCase())
 })
 
 /** Returns where an edit stores its mentions. An edit never changes the audience. */

@@ -86,7 +86,8 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
         const shown = linked?.inner ?? linked
         return shown && (yield* withOwnCard(viewer, item, shown.author.row, shown))
       }
-      const person = yield* personNamed(viewer, liveCard.username)
+      const name = liveCard.kind === "creator" ? yield* hydration.currentName(liveCard.id) : liveCard.username
+      const person = name ? yield* personNamed(viewer, name) : undefined
       if (liveCard.kind === "profile") return person && (yield* withOwnCard(viewer, item, person.row))
       return person?.row.id === liveCard.id ? { fills: { creator: () => person.json } } : undefined
     })

@@ -22,6 +22,7 @@ export interface About {
   readonly moderation_warning?: { readonly action: RecordedKind; readonly target_account: { readonly group?: boolean } }
   readonly deleted_group?: { readonly username: string }
   readonly backup?: { readonly created_at: string }
+  readonly username_change?: { readonly username: string }
   readonly role_change?: { readonly role: Role }
   readonly group?: PlainText.Person
   readonly app_message?: { readonly app_name: string; readonly text: string; readonly url: string | null }
@@ -43,6 +44,7 @@ export const titleOf = (words: Words, about: Omit<About, "account">) => (name: s
   if (type === "role.change") return words.sanctions.roles[change!.role]
   if (type === "owned_group.deletion") return words.sanctions.groupDeleted(`@${about.deleted_group!.username}`)
   if (type === "account.return") return words.sanctions.broughtBack(about.backup!.created_at.slice(0, 10))
+  if (type === "account.rename") return words.sanctions.renamed(`@${about.username_change!.username}`)
   if (type === "sanction.lift") return words.sanctions.kinds[sanction!.action].lifted
   if (type === "appeal.rejection") return words.sanctions.appeals.rejected
   if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))

@@ -46,6 +46,7 @@ const shared = () => ({
   ),
   deleted_group: about(optional(object({ username: Text })), "For the type `owned_group.deletion`"),
   backup: about(optional(object({ created_at: Time })), "For the type `account.return`"),
+  username_change: about(optional(object({ username: Text })), "For the type `account.rename`"),
   role_change: about(optional(object({ role: oneOf(Roles.all) })), "For the type `role.change`"),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
   important: about(optional(Flag), "True if the post of a `status`, `mention` or `quote` is important in its group"),

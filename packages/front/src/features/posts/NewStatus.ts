@@ -3,7 +3,7 @@ import * as PostText from "@rookery/domain/formatting/PostText"
 import { AppId } from "@rookery/domain/ids/Ids"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
-import type { PostDraft } from "@rookery/domain/posts/Post"
+import { isVisibleToAnyone, type PostDraft } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
@@ -23,6 +23,7 @@ import * as DefaultVisibility from "../replies/DefaultVisibility.ts"
 import * as ReplyInput from "../replies/ReplyInput.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
+import * as MeantPeople from "./mentions/MeantPeople.ts"
 import * as MentionChecks from "./mentions/MentionChecks.ts"
 import type * as NewMembers from "./mentions/NewMembers.ts"
 import * as PartsInput from "./PartsInput.ts"
@@ -87,11 +88,20 @@ export const checkContent = Effect.fnUntraced(
       parent: parent?.rendered.post
     })
     const inheritsVisibility = !namesVisibility && !marking && parent !== undefined && parent.group === undefined
-    const text = marking
-      ? { ...written, visibility: Audience.storedWithMark }
+    const visibility = marking
+      ? Audience.storedWithMark
       : inheritsVisibility
-      ? { ...written, visibility: DefaultVisibility.of(parent, written.visibility) }
-      : written
+      ? DefaultVisibility.of(parent, written.visibility)
+      : written.visibility
+    const meant = marking || isVisibleToAnyone(visibility)
+      ? []
+      : [...[parent, quoted].flatMap(MeantPeople.of), ...Input.asList<unknown>(input.allowed_mentions ?? [])]
+    const status = yield* MeantPeople.withCurrentNames(deps, written.text, meant)
+    // A longer name can make the text too long.
+    if (status !== written.text) {
+      yield* StatusInput.contentOf({ ...input, status }, deps.settings.postCharactersMax, true)
+    }
+    const text = { ...written, text: status, visibility }
     const { parts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
     const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
     yield* MentionChecks.check(deps, { ...text, ...format })
@@ -128,7 +138,7 @@ export const buildDraft = Effect.fnUntraced(function*(
 ) {
   const decided = { ...feeds, ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
   const parts = yield* PartsInput.blobOf(deps, { identity, before }, input, decided)
-  yield* QuoteInput.checkMentions(quoting, placed.mentions)
+  yield* QuoteInput.checkMentions(deps, quoting, placed.mentions)
   const draft: PostDraft = {
     ...text,
     visibility: quoting.visibility,

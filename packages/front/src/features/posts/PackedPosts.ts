@@ -1,4 +1,5 @@
 /** The packed form of a cached post has no JSON, which is five times as large. A read renders the post again. */
+import type { CurrentNames } from "@rookery/domain/accounts/CurrentNames"
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { LocalNo } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -16,10 +17,11 @@ export type PackedPost = readonly [
 
 const unpack = (
   [post, username, groupNo, groupName, reposters]: PackedPost,
-  addresses: Addresses
+  addresses: Addresses,
+  changedNames?: CurrentNames
 ): StatusJson.RenderedPost => {
   const group = groupNo === undefined ? undefined : { id: Groups.of(post)!, no: groupNo, username: groupName! }
-  const rendered = StatusJson.render(post, username, addresses, group)
+  const rendered = StatusJson.render(post, username, addresses, group, changedNames)
   return reposters === undefined ? rendered : { ...rendered, reposters }
 }
 
@@ -30,6 +32,13 @@ export const withUsername = (
   addresses: Addresses
 ): StatusJson.RenderedPost =>
   unpack([rendered.post, username, rendered.groupNo, rendered.groupName, rendered.reposters], addresses)
+
+/** Renders a cached post again after somebody whom it mentions has been renamed or deleted. */
+export const withMentionedNames = (
+  { groupName, groupNo, post, reposters, username }: StatusJson.RenderedPost,
+  changedNames: CurrentNames,
+  addresses: Addresses
+): StatusJson.RenderedPost => unpack([post, username, groupNo, groupName, reposters], addresses, changedNames)
 
 export const packing = (addresses: Addresses): PackedValues.Packing<bigint, StatusJson.RenderedPost, PackedPost> => ({
   unpackedShare: 1 / 8,

@@ -28,7 +28,7 @@ import { addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import * as ReactionInput from "./reactions/ReactionInput.ts"
-import { namesOf } from "./StatusJson.ts"
+import { namesOf, withCurrentText } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 import * as ThreadCursors from "./threads/ThreadCursors.ts"
 import * as ThreadPages from "./threads/ThreadPages.ts"
@@ -140,7 +140,7 @@ const history = (deps: Needs) =>
         : JsonText.parse(yield* deps.reader.presentOne(viewerOf(request), item)).quote
       const account = JsonText.parse(jsonOf(author))
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
-      const names = namesOf(rendered.post, deps.settings.publicUrl)
+      const names = namesOf(rendered.post, deps.settings.publicUrl, rendered.changedNames)
       const addresses = GroupMedia.addressesFor(deps.settings, viewerOf(request), item)
       const current = new Set(edits.at(-1)?.media.map(({ id }) => id))
       // The download of a person's own data has all that is stored.
@@ -164,11 +164,15 @@ const source = (deps: Needs) =>
     (request) =>
       Effect.map(
         targetOf(deps, request),
-        ({ group, rendered: { post } }) =>
+        ({ group, rendered }) =>
           Answer.json({
-            id: String(post.id),
-            ...HandedBack.ofPost(post, group?.row.username, deps.settings.publicUrl),
-            spoiler_text: post.spoiler
+            id: String(rendered.id),
+            ...HandedBack.ofPost(
+              withCurrentText(rendered, deps.settings.publicUrl),
+              group?.row.username,
+              deps.settings.publicUrl
+            ),
+            spoiler_text: rendered.post.spoiler
           })
       )
   )

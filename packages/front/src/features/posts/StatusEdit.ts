@@ -2,7 +2,6 @@
  * Edits a post. An edit with `status` replaces it, since Mastodon's apps remove a poll or a content warning by leaving
  * it out. Language, media and quote stay. An edit without `status` changes only what it names.
  */
-import * as PostText from "@rookery/domain/formatting/PostText"
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
@@ -14,7 +13,6 @@ import { editedMeanwhile } from "@rookery/protocol/PostOwner"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { hostOf } from "../../http/Addresses.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
@@ -31,6 +29,7 @@ import * as ReplyInput from "../replies/ReplyInput.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
 import * as AllowedMentions from "./mentions/AllowedMentions.ts"
+import * as MeantPeople from "./mentions/MeantPeople.ts"
 import * as MentionChecks from "./mentions/MentionChecks.ts"
 import type * as NewMembers from "./mentions/NewMembers.ts"
 import * as PartsInput from "./PartsInput.ts"
@@ -103,10 +102,10 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const before = { ...current, mentions: Groups.linkedPeople(current) }
   const earlier = before.mentions.map(({ username }) => username.toLowerCase())
-  const mentions = replaces(input) ? PostText.namesAfterEdit({ text, ...format }, hostOf(publicUrl), before) : earlier
+  const mentions = replaces(input) ? yield* MeantPeople.namesAfterEdit(deps, { text, ...format }, before) : earlier
   if (replaces(input)) yield* MentionChecks.check(deps, { text, ...format, visibility: current.visibility }, current)
   yield* deps.awaitMentioned(mentions.filter((name) => !earlier.includes(name)), Audience.shownAs(Audience.of(current)))
-  const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
+  const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions, before.mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })
   const feeds = yield* FeedInput.partsOf(identity, input, current.visibility)

@@ -3,6 +3,7 @@
  * may differ in the prefix has a slot (Slots.ts). The viewer state (liked, reposted and so on) has fixed places in the
  * tail. `true ` is as long as `false`, so setting a value only overwrites five bytes of a copy.
  */
+import * as CurrentNames from "@rookery/domain/accounts/CurrentNames"
 import * as PostText from "@rookery/domain/formatting/PostText"
 import type { Reading } from "@rookery/domain/formatting/Reading"
 import * as Groups from "@rookery/domain/groups/Groups"
@@ -17,7 +18,7 @@ import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
-import { type Addresses, hostOf } from "../../http/Addresses.ts"
+import type { Addresses } from "../../http/Addresses.ts"
 import type { KeysIn, None } from "../../http/json/Mismatches.ts"
 import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import { filled, type Slotted } from "../../read/json/Slots.ts"
@@ -30,6 +31,7 @@ import * as QuoteJson from "../quotes/QuoteJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 import type { Status, StatusMismatches } from "./PostSchemas.ts"
 import * as ReactionJson from "./reactions/ReactionJson.ts"
+import { type Origin, originOf } from "./StatusOrigin.ts"
 import { pieces } from "./StatusPieces.ts"
 import * as TextHtml from "./TextHtml.ts"
 
@@ -53,6 +55,10 @@ export interface RenderedPost extends Slotted {
   readonly replyToAuthor: AccountId | null
   /** Ids of the people whom the post mentions. */
   readonly mentioned: ReadonlyArray<AccountId>
+  /** The people whom its text links to, with their stored names. */
+  readonly linked: Post["mentions"]
+  /** What the JSON has instead of these names (MentionedNames.ts); undefined for most posts. */
+  readonly changedNames: CurrentNames.CurrentNames | undefined
   readonly pinned: boolean
   /** Whether anybody liked, reposted or bookmarked it. */
   readonly hasInteractions: boolean
@@ -98,37 +104,17 @@ export const nullBytes = Buffer.from("null")
 /** Ends the JSON of a repost, after the reposted status. */
 export const repostEnd = Buffer.from("}")
 
-/** Parts of URLs that are the same in all statuses of a server. */
-interface Origin {
-  readonly publicUrl: string
-  readonly host: string
-  readonly uri: Buffer
-  readonly url: Buffer
-}
-
-const makeOrigin = (publicUrl: string): Origin => {
-  const text = JSON.stringify(publicUrl).slice(1, -1)
-  return {
-    publicUrl,
-    host: hostOf(publicUrl),
-    uri: Buffer.from(`,"uri":"${AccountJson.actorUri(text, "")}`),
-    url: Buffer.from(AccountJson.profileUrl(text, ""))
-  }
-}
-
-/** The origin that was used last. A process serves only one. */
-let origin = makeOrigin("http://localhost")
-
-const originOf = (publicUrl: string): Origin => {
-  if (origin.publicUrl !== publicUrl) origin = makeOrigin(publicUrl)
-  return origin
-}
-
 /** Returns the people and the host to which names in the text can link. */
-export const namesOf = (post: Pick<Post, "mentions" | "parts">, publicUrl: string): TextHtml.Names => ({
+export const namesOf = (
+  post: Pick<Post, "mentions" | "parts">,
+  publicUrl: string,
+  changedNames?: CurrentNames.CurrentNames
+): TextHtml.Names => ({
   publicUrl,
   host: originOf(publicUrl).host,
-  people: new Map(Groups.linkedPeople(post).map(({ username }) => [username.toLowerCase(), username]))
+  people: new Map(
+    Groups.linkedPeople(post).map(({ id, username }) => [username.toLowerCase(), changedNames?.get(id) ?? username])
+  )
 })
 
 const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"][number]) => ({
@@ -156,6 +142,8 @@ interface Optional {
 /** Parsed links, mentions and hashtags of a text. */
 interface Named {
   readonly reading: Reading
+  readonly linked: Post["mentions"]
+  readonly changedNames: CurrentNames.CurrentNames | undefined
   /** The keys of its optional content. Undefined if the tail has their defaults. */
   readonly optional: Optional | undefined
   readonly liveCard: CardJson.LiveCard | undefined
@@ -244,10 +232,11 @@ const writeOptional = (optional: Optional, liveCard: CardJson.LiveCard | undefin
 
 const prefixOf = (post: Post, username: string, named: Named, addresses: Addresses): Slotted => {
   const { publicUrl } = addresses
+  const { changedNames, linked } = named
   const id = String(post.id)
   const html = TextHtml.ofReading(
     named.reading,
-    named.reading.tokens.length === 0 ? undefined : namesOf(post, publicUrl)
+    named.reading.tokens.length === 0 ? undefined : namesOf(post, publicUrl, changedNames)
   )
   JsonBytes.begin()
   writeFacts(id, post)
@@ -257,7 +246,7 @@ const prefixOf = (post: Post, username: string, named: Named, addresses: Address
   JsonBytes.bytes(pieces.content)
   JsonBytes.slot("content", JsonBytes.string, html)
   JsonBytes.bytes(pieces.mentions)
-  writeList(Groups.linkedPeople(post), mentionEntity(publicUrl))
+  writeList(changedNames ? CurrentNames.ofMentions(linked, changedNames) : linked, mentionEntity(publicUrl))
   JsonBytes.bytes(pieces.tags)
   writeList(TextTokens.shownTagsAmong(named.reading.tokens), tagEntity(publicUrl))
   JsonBytes.bytes(pieces.media)
@@ -327,7 +316,8 @@ export const render = (
   post: Post,
   username: string,
   addresses: Addresses,
-  group?: Post["mentions"][number] & { readonly no: LocalNo }
+  group?: Post["mentions"][number] & { readonly no: LocalNo },
+  changedNames?: CurrentNames.CurrentNames
 ): RenderedPost => {
   const reading = PostText.read(post)
   const { tokens } = reading
@@ -349,7 +339,8 @@ export const render = (
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }
     }
     : undefined
-  const { prefix, slots } = prefixOf(post, username, { reading, optional, liveCard }, addresses)
+  const linked = Groups.linkedPeople(post)
+  const { prefix, slots } = prefixOf(post, username, { reading, linked, changedNames, optional, liveCard }, addresses)
   return {
     id,
     authorNo,
@@ -362,6 +353,8 @@ export const render = (
     repostOf,
     replyToAuthor,
     mentioned: post.mentions.map((mention) => mention.id),
+    linked,
+    changedNames,
     pinned,
     hasInteractions: hasInteractions(post),
     app,
@@ -382,6 +375,12 @@ export const render = (
       : tailWithEmojis(post, emojis, hasParts)
   }
 }
+
+/** The post for an app that will send its text again, in an edit or a new post. */
+export const withCurrentText = ({ changedNames, linked, post }: RenderedPost, publicUrl: string): Post =>
+  changedNames === undefined
+    ? post
+    : { ...post, text: CurrentNames.inText(post.text, linked, changedNames, originOf(publicUrl).host) }
 
 /** Changes the number of likes without rendering the post again. */
 export const withLikes = (rendered: RenderedPost, likes: number): RenderedPost => {

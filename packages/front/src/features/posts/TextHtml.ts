@@ -13,7 +13,7 @@ export interface Names {
   readonly publicUrl: string
   /** The host of `publicUrl`. */
   readonly host: string
-  /** Usernames of mentioned people in their original spelling, by lower-case name. */
+  /** The usernames of mentioned people, by the lower-case name that the text has for them. */
   readonly people: ReadonlyMap<string, string>
 }
 

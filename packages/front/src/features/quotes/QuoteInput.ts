@@ -1,7 +1,7 @@
 /** Checks what a new or edited post says about quotes. */
 import * as Audience from "@rookery/domain/posts/Audience"
 import type * as Parts from "@rookery/domain/posts/Parts"
-import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import type { Mention, Post, Visibility } from "@rookery/domain/posts/Post"
 import { quotePolicies, type QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -12,6 +12,7 @@ import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as MeantPeople from "../posts/mentions/MeantPeople.ts"
 
 export const Policy = Schema.Literals(quotePolicies)
 
@@ -36,8 +37,8 @@ type Given = Schema.Struct.Type<typeof parameters>
 interface Quoting {
   readonly visibility: Visibility
   readonly parts: Parts.Changes
-  /** The username of the quoted author in lower case, if the post must mention them. */
-  readonly mustMention: string | undefined
+  /** The quoted author, if the post must mention them. */
+  readonly mustMention: Mention | undefined
 }
 
 /** For a new or scheduled post. `quoted` is no repost, and the author may see it. */
@@ -81,16 +82,22 @@ export const ofPlaced = Effect.fnUntraced(function*(
     visibility,
     parts: { quote: rendered.id, quotePolicy: Quotes.storedPolicy(policy, visibility) },
     mustMention: Audience.isMessage(Audience.from(visibility, mark)) && !self
-      ? row.username.toLowerCase()
+      ? row
       : undefined
   }
 })
 
 /** Otherwise people could pass a post around where its author cannot see or revoke the quote. */
-export const checkMentions = ({ mustMention }: Quoting, names: ReadonlyArray<string>): Effect.Effect<void, ApiError> =>
-  mustMention === undefined || names.includes(mustMention)
-    ? Effect.void
-    : refuse("A direct post must mention the author whom it quotes", "mention_required")
+export const checkMentions = Effect.fnUntraced(
+  function*(
+    deps: Pick<Deps, "accounts">,
+    { mustMention }: Quoting,
+    names: ReadonlyArray<string>
+  ): Effect.fn.Return<void, ApiError | StoreError> {
+    if (mustMention === undefined || (yield* MeantPeople.includes(deps, names, mustMention))) return
+    return yield* refuse("A direct post must mention the author whom it quotes", "mention_required")
+  }
+)
 
 /** An edit may change the policy, but not what the post quotes. */
 export const ofEdit = (given: Given, post: Post): Effect.Effect<Parts.Changes, ApiError> => {

@@ -3,6 +3,7 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { isTimeZone } from "@rookery/domain/search/SearchQuery"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
+import { usernameKey } from "@rookery/store/accounts/AccountStore"
 import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import type { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, Schema } from "effect"
@@ -106,12 +107,15 @@ const decoded = (part: string): string => {
   }
 }
 
-const statusNamed = (deps: Needs, viewer: Account | undefined, id: bigint, name: string) =>
-  Effect.zipWith(
-    deps.reader.visible(viewer, [id], "named"),
-    deps.accounts.byUsername(name),
-    (items, author) => items.filter((item) => item.author.row.id === author?.id)
-  )
+/** The address of a post stays valid after a rename, even if the former name leads nowhere. */
+const statusNamed = Effect.fnUntraced(function*(deps: Needs, viewer: Account | undefined, id: bigint, name: string) {
+  const [item] = yield* deps.reader.visible(viewer, [id], "named")
+  if (item === undefined) return []
+  const { row } = item.author
+  return [usernameKey(row.username), ...yield* deps.accounts.formerNames(row.id)].includes(usernameKey(name))
+    ? [item]
+    : []
+})
 
 const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>
   Effect.gen(function*() {

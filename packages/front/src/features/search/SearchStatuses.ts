@@ -47,6 +47,17 @@ const nothing: StatusesPage = { items: [], link: undefined }
 /** Maximum offset. Clients that want to go further page by id. */
 const offsetMax = 10_000
 
+/** The index has each mention under the name that its post used. So a mention matches all names of its account. */
+const withOtherNames = Effect.fnUntraced(function*({ accounts }: Needs, condition: SearchQuery.Condition) {
+  const name = condition.kind === "term" ? IndexTerms.mentionedIn(condition.term) : undefined
+  const account = name === undefined ? undefined : yield* accounts.byUsername(name)
+  if (account === undefined) return condition
+  const former = yield* accounts.formerNames(account.id)
+  return former.length === 0
+    ? condition
+    : { ...condition, others: [account.username, ...former].map(IndexTerms.mention) }
+})
+
 /**
  * Replaces usernames in the conditions by account ids. Undefined if the posts must be by an account that does not
  * exist.
@@ -56,7 +67,7 @@ const conditionsOf = (deps: Needs, me: Account, terms: ReadonlyArray<SearchQuery
     const conditions: Array<SearchQuery.Condition> = []
     for (const term of terms) {
       if (term.kind !== "from") {
-        conditions.push(term)
+        conditions.push(yield* withOtherNames(deps, term))
         continue
       }
       const id = term.name === undefined ? me.id : (yield* deps.accounts.byUsername(term.name))?.id

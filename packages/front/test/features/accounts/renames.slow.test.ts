@@ -1,16 +1,20 @@
 /** Tests what happens to names, posts and logins when an app or an admin renames an account. */
 import { assert, it } from "@effect/vitest"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"
 import { type Client, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { index } from "../../fixtures/SearchAndTrends.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
 const setUp = Effect.fnUntraced(function*(client: Client) {
   const sql = yield* SqlClient.SqlClient
   const olga = yield* Staff.member(client, sql, "olga", "owner")
   return {
+    get: ({ token }: Someone, path: string) => client.ok("GET", path, { token }),
     sql,
     olga,
     ann: yield* client.signUp("ann"),
@@ -131,4 +135,100 @@ it.live("who may rename whom, and to what", () =>
     assert.strictEqual((yield* byApp(app.server.secret, "cook")).status, 200)
     const chosen = { token: app.server.secret, json: { external_id: "8", datacenter: "west" } }
     assert.include((yield* client.call("POST", Apps.accountsPath, chosen)).body.error, "only one")
+  })))
+
+const namesOf = ({ mentions }: { mentions: Array<{ acct: string }> }) => mentions.map(({ acct }) => acct)
+
+for (const redirect of [true, false]) {
+  it.live(`a renamed person stays in their conversations, with redirect=${redirect}`, () =>
+    withFront(Effect.fnUntraced(function*(client) {
+      const { ann, bob, get, rename } = yield* setUp(client)
+      const cat = yield* client.signUp("cat")
+      const message = yield* client.post(bob, "@ann @cat Psst, @ann@other.example", { visibility: "direct" })
+      const hers = yield* client.post(ann, "@bob Secret", { visibility: "direct" })
+      const open = yield* client.post(ann, "Soup")
+      const path = `/api/v1/statuses/${message.id}`
+      assert.sameMembers(namesOf(yield* get(cat, path)), ["ann", "cat"])
+      yield* rename(ann, "zoe", { redirect })
+
+      const read = yield* get(cat, path)
+      assert.sameMembers(namesOf(read), ["zoe", "cat"])
+      assert.include(read.content, `href="${read.mentions.find(({ id }) => id === ann.id).url}"`)
+      assert.strictEqual((yield* get(bob, `${path}/source`)).text, "@zoe @cat Psst, @ann@other.example")
+      const answer = yield* client.post(cat, `@bob @${namesOf(read).join(" @")} Yes`, { in_reply_to_id: message.id })
+      yield* get(ann, `/api/v1/statuses/${answer.id}`)
+
+      // Apps that loaded the conversation before the rename.
+      for (
+        const more of [
+          { in_reply_to_id: hers.id },
+          { in_reply_to_id: message.id },
+          { visibility: "direct", quoted_status_id: open.id },
+          { visibility: "direct", allowed_mentions: [ann.id] }
+        ]
+      ) assert.deepStrictEqual(idsOf(yield* client.post(bob, "@ann Fine", more)), [ann.id], JSON.stringify(more))
+      const unrelated = yield* client.post(bob, "@cat @ann", {
+        visibility: "direct",
+        allowed_mentions: redirect ? null : [cat.id]
+      })
+      assert.strictEqual(idsOf(unrelated).includes(ann.id), redirect)
+      const deleted = yield* client.ok("DELETE", path, { token: bob.token })
+      assert.strictEqual(deleted.text, "@zoe @cat Psst, @ann@other.example")
+    })))
+}
+
+it.live("a search finds old addresses and mentions, and the person is told", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { ann, bob, get, rename } = yield* setUp(client)
+    const [hers, first] = [yield* client.post(ann, "Soup"), yield* client.post(bob, "Tea, @ann?")]
+    yield* rename(ann, "anna")
+    const second = yield* client.post(bob, "Tea, @anna?")
+    yield* rename(ann, "zoe", { redirect: false })
+    const other = yield* client.post(bob, "Tea alone")
+    const found = (q: string) =>
+      Effect.map(get(bob, `/api/v2/search?q=${encodeURIComponent(q)}`), ({ statuses }) => statuses.map(({ id }) => id))
+    for (const address of [hers.url, hers.uri]) assert.deepStrictEqual(yield* found(address), [hers.id])
+    assert.isEmpty(yield* found(hers.url.replace("@ann", "@bob")))
+    yield* index
+    assert.deepStrictEqual([yield* found("@zoe"), yield* found("tea -@zoe")], [[second.id, first.id], [other.id]])
+
+    const told = yield* get(ann, "/api/v1/notifications?types[]=account.rename")
+    assert.deepStrictEqual(told.map((one) => one.username_change), [{ username: "zoe" }, { username: "anna" }])
+  })))
+
+it.live("whoever takes a freed name gets nothing that was meant for its former owner", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { ann, bob, get, rename, sql } = yield* setUp(client)
+    const [accounts, schedule] = [yield* AccountStore, yield* ScheduledPostStore]
+    const [cat, dan] = [yield* client.signUp("cat"), yield* client.signUp("dan")]
+    const message = yield* client.post(bob, "@ann @cat Psst", { visibility: "direct" })
+    const later = { visibility: "direct", scheduled_at: new Date(Date.now() + 3_600_000).toISOString() }
+    // Ann is disabled only while the post is written.
+    yield* sql`UPDATE accounts SET disabled_at = now() WHERE username = 'ann'`
+    const { id } = yield* client.post(bob, `@ann@${new URL(message.url).host} @cat @eve Later`, later)
+    yield* sql`UPDATE accounts SET disabled_at = NULL WHERE username = 'ann'`
+    yield* rename(cat, "kit")
+    yield* Effect.andThen(accounts.remove(BigInt(cat.id)), accounts.freeUsername("cat"))
+    yield* Effect.all([rename(dan, "cat"), rename(ann, "zoe", { redirect: false }), client.signUp("eve")])
+
+    const path = `/api/v1/statuses/${message.id}`
+    yield* eventually(get(ann, path), (post) => namesOf(post).join() === "zoe")
+    assert.strictEqual((yield* get(bob, `${path}/source`)).text, "@zoe cat Psst")
+    // The first edit drops the stored mention, so the second finds only a name in the text.
+    for (const status of ["@ann @cat Psst!", "@ann @cat Psst!!"]) {
+      const json = { status, allowed_mentions: [ann.id] }
+      assert.deepStrictEqual(idsOf(yield* client.ok("PUT", path, { token: bob.token, json })), [ann.id])
+    }
+
+    const { draft } = (yield* schedule.find(BigInt(bob.id), BigInt(id)))!
+    assert.deepInclude(draft, { text: "@zoe cat @eve Later", mentions: ["zoe"] })
+    yield* sql`UPDATE scheduled_posts SET attempt_at = now(), scheduled_at = now()`
+    const [published] = yield* eventually(
+      Effect.map(
+        get(ann, "/api/v1/notifications?types[]=mention"),
+        (all) => all.filter(({ status }) => status.id !== message.id)
+      ),
+      ({ length }) => length > 0
+    )
+    assert.deepStrictEqual(idsOf(published.status), [ann.id])
   })))

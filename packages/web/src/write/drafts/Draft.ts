@@ -95,7 +95,7 @@ type Author = Pick<Account, "acct" | "id">
 
 /** The text that a reply starts with: everybody who takes part, except the author of the reply. */
 const mentionsOf = (parent: Post, me: Author): string => {
-  // A mention may have a former name of the author. After a move, it has their name with another id.
+  // After a move, a mention has the author's name with another id.
   const names = new Set([parent.account, ...parent.mentions].flatMap(({ acct, id }) => id === me.id ? [] : [acct]))
   names.delete(me.acct)
   // A reply stays in its group without that name, and could not be a message with it.

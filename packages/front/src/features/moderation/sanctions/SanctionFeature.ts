@@ -53,6 +53,14 @@ export const make = (
           (found) => new Map(found.map(({ createdAt, id }) => [id, { created_at: createdAt }]))
         )
     )
+    deps.notificationSubjects.provide(
+      "account.rename",
+      (ids) =>
+        Effect.map(
+          needs.staff.usernamesGivenBy(ids),
+          (found) => new Map(found.map(({ id, username }) => [id, { username }]))
+        )
+    )
     return {
       routes: [
         ...AccountListRoutes.routes(needs),

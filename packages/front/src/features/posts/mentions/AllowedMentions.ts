@@ -3,6 +3,7 @@
  * the text mentions others, the post is refused.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Mention } from "@rookery/domain/posts/Post"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
@@ -19,22 +20,23 @@ export const AllowedMentions = Schema.optionalKey(
 
 /**
  * Returns the refusal, which names the unexpected accounts. Undefined if there are none, or if the client did not send
- * the field.
+ * the field. For an edit, `before` has the post's earlier mentions.
  */
 export const refusalOf = Effect.fnUntraced(function*(
   deps: Pick<Deps, "accounts" | "settings">,
   author: AccountId,
   allowed: typeof AllowedMentions.Type | undefined,
-  usernames: ReadonlyArray<string>
+  usernames: ReadonlyArray<string>,
+  before: ReadonlyArray<Mention> = []
 ) {
-  if (allowed === undefined || allowed === null) return undefined
+  if (allowed === undefined || allowed === null || usernames.length === 0) return undefined
   const ids = new Set<unknown>([author, ...Input.asList<unknown>(allowed)])
-  const rows = yield* Effect.forEach(usernames, deps.accounts.byUsername, { concurrency: 4 })
-  const unexpected = rows.flatMap((row) =>
-    row === undefined || row.disabledAt !== null || ids.has(row.id)
-      ? []
-      : [AccountJson.entity(row, deps.settings)]
-  )
+  const placeOf = ({ username }: Mention): number => usernames.indexOf(username.toLowerCase())
+  const others = (yield* deps.accounts.mentioned(usernames, before))
+    .filter(({ id }) => !ids.has(id)).toSorted((a, b) => placeOf(a) - placeOf(b)).map(({ id }) => id)
+  const rows = others.length === 0 ? [] : yield* deps.accounts.byIds(others)
+  const unexpected = others.flatMap((id) => rows.filter((row) => row.id === id && row.disabledAt === null))
+    .map((row) => AccountJson.entity(row, deps.settings))
   return unexpected.length === 0
     ? undefined
     : Answer.json({ error: "Post would be sent to unexpected accounts", unexpected_accounts: unexpected }, 422)
