@@ -55,7 +55,7 @@ it.live(
         /cluster at (http:\S{1,40})\/admin\/cluster\n\nThe owner:\n {2}Username: (\w+)\n {2}Password: (\w+)\n/,
         480_000
       )
-      for (const progress of [/is ready \(3 of 3\)/, /posts +█+ 100 %/, /follows +█+ 100 %/]) yield* demo.says(progress)
+      for (const progress of [/is ready \(3 of 3\)/, /posts +100 %/, /follows +100 %/]) yield* demo.says(progress)
       const ownFolders = () => readdirSync(temporary).filter((name) => name.startsWith("rookery-demo-"))
       const entry = () => JSON.parse(readFileSync(join(temporary, ownFolders()[0], "cluster.json"), "utf8"))
       const cells = Object.fromEntries(entry().datacenters.map((cell) => [cell.name, cell]))

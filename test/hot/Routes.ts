@@ -5,7 +5,7 @@ import { makeFinder } from "../datacenters/everyRoute/Routes.ts"
 
 /** Paths without `/api/`, for any method, by the reason. One that ends with `*` stands for all that begin like it. */
 const notCalled: Readonly<Record<string, string>> = {
-  "pages read only through the routes of the API": "/ /:a*",
+  "pages read only through the routes of the API": "/ /:a* /users/*",
   "redirects": "/auth/* /disputes/* /settings/delete /terms",
   "files": `/assets/* /avatars/* /emoji/* /favicon.ico /fonts/* /headers/* /logo/* /media/* /reported-media/* /theme.css
     v1/media* v2/media v1/profile/avatar v1/profile/header x/groups/:id/avatar x/groups/:id/header`,

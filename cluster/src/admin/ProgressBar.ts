@@ -1,5 +1,6 @@
 /**
- * Shows a progress bar on standard error. A terminal gets a bar that is redrawn; a file gets a line every 2 seconds.
+ * Shows progress on standard error. A terminal gets a bar that is redrawn. A pipe or a file gets no bar, but a plain
+ * line when a step ends, and one every 10 seconds until then.
  */
 import { Effect, Exit } from "effect"
 import { count } from "./Figures.ts"
@@ -13,7 +14,7 @@ export interface Progress {
 
 const WIDTH = 30
 const TERMINAL_MS = 100
-const FILE_MS = 2000
+const FILE_MS = 10_000
 /** The rate covers only the last seconds, so that the remaining time follows the current speed. */
 const RATE_MS = 5000
 
@@ -26,14 +27,17 @@ export const start = (
   now: () => number = Date.now
 ): Progress => {
   let done = from
-  let drawn = 0
+  let drawn = out.isTTY ? 0 : now()
   let shown = -1
   const samples = [{ at: now(), done: from }]
   const draw = () => {
     drawn = now()
     shown = done
-    const line = render(what, done, total, rateOf(samples, drawn, done))
-    out.write(out.isTTY ? `\r${line}\u001b[K` : `${line}\n`)
+    out.write(
+      out.isTTY
+        ? `\r${render(what, done, total, rateOf(samples, drawn, done))}\u001b[K`
+        : `${what} ${Math.floor(shareOf(done, total) * 100)} %\n`
+    )
   }
   const at = (value: number) => {
     done = value
@@ -59,8 +63,10 @@ const rateOf = (
   return time > first.at ? (done - first.done) * 1000 / (time - first.at) : 0
 }
 
+const shareOf = (done: number, total: number): number => total === 0 ? 1 : Math.min(1, done / total)
+
 export const render = (what: string, done: number, total: number, rate: number): string => {
-  const share = total === 0 ? 1 : Math.min(1, done / total)
+  const share = shareOf(done, total)
   const full = Math.round(share * WIDTH)
   const bar = "█".repeat(full) + "░".repeat(WIDTH - full)
   const left = rate > 0 ? duration((total - done) / rate) : "…"

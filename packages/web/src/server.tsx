@@ -58,8 +58,17 @@ const appOf = async (rendering: Rendering): Promise<string> => {
   )
 }
 
+/** The `uri` of an account or a post, which downloads and other apps show, leads to its page. */
+const pageOfUri = (path: string): string | undefined => {
+  const [, name, id] = /^\/users\/(\w{1,64})(?:\/statuses\/(\d{1,19}))?$/.exec(path) ?? []
+  if (name === undefined) return undefined
+  return id === undefined ? `/@${name}` : `/@${name}/${id}`
+}
+
 /** Returns the renderer for a build. */
 export const makeRenderer = (assets: Assets): RenderPage => async (path, search, server, read) => {
+  const page = pageOfUri(path)
+  if (page !== undefined) return { status: 301, type: html, body: "", location: page }
   const api = makePublicApi(read)
   const feed = await feedOf(path, server, api)
   if (feed !== undefined) return feed

@@ -75,6 +75,8 @@ describe("a file to import", () => {
       entries: [{ name: "bob", expiresAt: Date.UTC(2030, 0, 2, 3, 4, 5) }, { name: "cyd" }],
       unread: [{ line: 4 }]
     })
+    expect(await planOf("a.csv", `${timed}cyd@here.example,true,2030/1/2 03:04\ndan@here.example,true,1/2/2030\n`))
+      .toMatchObject({ entries: [{}, { expiresAt: new Date(2030, 0, 2, 3, 4).getTime() }], unread: [{ line: 4 }] })
   })
 
   it("has lists with any title, as Rookery and Mastodon write them", async () => {

@@ -19,6 +19,7 @@ const members = async ({ fan, moderator, otherFan }: Cast, id: string, post: str
   await otherFan(1)(`POST v1/statuses/${post}/favourite`)
   await otherFan(1)("POST v1/reports", { account_id: fan.id, status_ids: [post] })
   await otherFan(1)(`POST ${path}/leave`)
+  await otherFan(1)(`GET ${path}/own_statuses`)
   await otherFan(1)(`POST ${path}/join`)
 }
 

@@ -1,6 +1,7 @@
 /** `rookery bring-back FILE` */
 import { load } from "@rookery/config/Load"
 import * as IsoTime from "@rookery/domain/text/IsoTime"
+import * as TypedDays from "@rookery/domain/text/TypedDays"
 import { Effect, Option } from "effect"
 import { Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
@@ -45,7 +46,7 @@ const problemOf = ({ accounts, after, apps, groups, postsOf }: Names): string | 
 }
 
 const timeOf = (text: string): Effect.Effect<Date, AdminError> => {
-  const millis = IsoTime.instantOrDayOf(text)
+  const millis = IsoTime.instantOrDayOf(TypedDays.toIso(text))
   return millis === undefined
     ? Effect.fail(new AdminError({ message: `--deleted-after needs a time such as 2027-01-08T02:00Z, not "${text}"` }))
     : Effect.succeed(new Date(millis))

@@ -5,8 +5,8 @@
 import { DateTime, Option } from "effect"
 import * as PastIds from "../ids/PastIds.ts"
 import * as HashtagScanner from "../text/HashtagScanner.ts"
-import * as IsoTime from "../text/IsoTime.ts"
 import * as Letters from "../text/Letters.ts"
+import * as TypedDays from "../text/TypedDays.ts"
 import * as IndexTerms from "./IndexTerms.ts"
 import * as OutdatedText from "./OutdatedText.ts"
 import * as Punctuation from "./Punctuation.ts"
@@ -88,7 +88,7 @@ interface Bounds {
 
 /** Narrows `bounds` by `before:`, `after:` or `during:`. Returns false if `value` is not a date. */
 const narrow = (bounds: Bounds, name: string, value: string, timeZone: string | undefined): boolean => {
-  const day = IsoTime.dayOf(value)
+  const day = TypedDays.dayOf(value)
   if (day === undefined) return false
   const [start, end] = [startIn(timeZone, day), startIn(timeZone, day + dayMillis)]
   const from = name === "after" ? end : name === "during" ? start : undefined

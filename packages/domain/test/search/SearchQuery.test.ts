@@ -5,6 +5,7 @@ import * as Snowflake from "../../src/ids/Snowflake.ts"
 import * as IndexTerms from "../../src/search/IndexTerms.ts"
 import * as SearchQuery from "../../src/search/SearchQuery.ts"
 import * as SearchText from "../../src/search/SearchText.ts"
+import * as UnreadDays from "../../src/search/UnreadDays.ts"
 
 const words = (text: string) => SearchText.wordsOf(text).map(({ word }) => word)
 
@@ -76,6 +77,29 @@ describe("a query", () => {
     const right = ["before:2022-01-01", "during:2021-12-31", "after:2021-12-30", "after:1960-01-01"]
     const wrong = ["before:2021-12-31", "after:2021-12-31", "during:2025-01-19", "after:2025-01-02"]
     assert.deepStrictEqual([...right, ...wrong].filter(finds), right)
+  })
+
+  it("reads days as people type them, and names those that are unclear", () => {
+    const typed = [
+      "٢٠٢٦-٠١-٣١",
+      "۲۰۲۶/۱/۳۱",
+      "٣١\u200f/١\u200f/٢٠٢٦",
+      "２０２６－０１－３１",
+      "２０２６／１／３１",
+      "2026年1月31日",
+      "2026/1/31",
+      "31.1.2026",
+      "31/01/2026",
+      "1/31/2026"
+    ]
+    for (const day of typed) {
+      assert.deepStrictEqual(SearchQuery.parse(`during:${day}`), SearchQuery.parse("during:2026-01-31"), day)
+      assert.isUndefined(UnreadDays.firstIn(`tea during:${day} "before:1" before:noon`))
+    }
+    assert.deepStrictEqual(SearchQuery.parse("after:3.4.2026"), SearchQuery.parse("after:2026-04-03"))
+    for (const day of ["3/4/2026", "2026-02-30", "31/1/26", "2026", "٢٠٢٦/١٣/١"]) {
+      assert.strictEqual(UnreadDays.firstIn(`tea After：${day}`), day)
+    }
   })
 
   it("has bounds from its dates, and can be empty", () => {

@@ -21,6 +21,7 @@ import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as TopReplies from "../replies/TopReplies.ts"
 import type { StoreError } from "../StoreError.ts"
 import { narrow } from "./audience/Narrowing.ts"
+import { groupOf } from "./AudienceSql.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
 import { publish, publishTogether } from "./PostPublish.ts"
@@ -151,6 +152,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             SELECT id FROM posts WHERE author = ${author} AND deleted_at IS NULL AND id < ${
               before ?? 9_223_372_036_854_775_807n
             } ORDER BY id DESC LIMIT ${limit}`,
+          idsOf
+        ),
+      /** The same for one group, which is older than its posts. `OFFSET 0` keeps Postgres to the author's index, since a group can be far larger. */
+      ofAuthorInGroup: (
+        author: AccountId,
+        group: AccountId,
+        before: bigint,
+        limit: number
+      ): Sql<ReadonlyArray<PostId>> =>
+        Effect.map(
+          sql<{ id: PostId }>`
+            SELECT id FROM (
+              SELECT id, ${sql.literal(groupOf("p"))} AS group_id FROM posts p
+              WHERE author = ${author} AND deleted_at IS NULL AND id > ${group} AND id < ${before} ORDER BY id DESC OFFSET 0
+            ) own WHERE group_id = ${group} ORDER BY id DESC LIMIT ${limit}`,
           idsOf
         ),
       /** Returns the ids of deleted posts among `ids`. With it, callers can tell deleted posts from unknown ones. */

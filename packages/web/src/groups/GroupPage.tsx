@@ -20,6 +20,7 @@ import { Members } from "./Members.tsx"
 import { useGroupTexts } from "./Texts.ts"
 import { WithGroup } from "./WithGroup.tsx"
 
+const OwnPosts = lazy(() => import("./former/OwnPosts.tsx"))
 const Waiting = lazy(() => import("./manage/Waiting.tsx"))
 
 /** Only people who are logged in can search posts. */
@@ -37,12 +38,24 @@ const Content = ({ group, query }: { readonly group: Group; readonly query: URLS
     ...relationshipQuery(useApi(), group.id),
     enabled: group.membership !== null && !isMember(group)
   })
-  if (relation?.blocking === true) return <Empty title={words.relations.done.blocked(nameOf(group))} />
-  if (!mayRead(group)) {
+  if (relation?.blocking === true || !mayRead(group)) {
     return (
-      <Empty title={texts.closed}>
-        <p>{texts.closedHint}</p>
-      </Empty>
+      <>
+        {relation?.blocking === true ?
+          <Empty title={words.relations.done.blocked(nameOf(group))} /> :
+          (
+            <Empty title={texts.closed}>
+              <p>{texts.closedHint}</p>
+            </Empty>
+          )}
+        {group.membership !== null && !mayRead(group) && (
+          <Guard failed={null}>
+            <Suspense>
+              <OwnPosts group={group} />
+            </Suspense>
+          </Guard>
+        )}
+      </>
     )
   }
   const tab = tabOf(group, query)

@@ -15,10 +15,13 @@ import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { type Poll, reloadPoll, showPoll } from "./Polls.ts"
 
+/** With several choices, shares are of the people who voted, and not of their ticks. */
+const totalOf = (poll: Poll): number => poll.votersCount ?? poll.votesCount
+
 const Results = ({ emojis, poll }: Pick<Post, "emojis"> & { readonly poll: Poll }): ReactNode => {
   const { code } = useLocale()
   const share = new Intl.NumberFormat(code, { style: "percent" })
-  const total = poll.votersCount ?? poll.votesCount
+  const total = totalOf(poll)
   return (
     <ul className="poll">
       {poll.options.map(({ title, votesCount }, i) => {
@@ -98,7 +101,8 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
         )
         : <Results poll={poll} emojis={post.emojis} />}
       <p className="quiet">
-        {words.votes(poll.votesCount)} · {hasEnded || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
+        {poll.multiple ? words.voters(totalOf(poll)) : words.votes(poll.votesCount)} ·{" "}
+        {hasEnded || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
       </p>
     </div>
   )

@@ -5,6 +5,7 @@ import { useGroupTexts } from "../groups/Texts.ts"
 import { navigate } from "../navigation/History.ts"
 import { Empty } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
+import { IfReadable } from "./IfReadable.tsx"
 import { SearchTimeline } from "./Marked.tsx"
 
 export const GroupSearch = ({ group, text }: { readonly group: Group; readonly text: string }): ReactNode => {
@@ -30,10 +31,12 @@ export const GroupSearch = ({ group, text }: { readonly group: Group; readonly t
         </form>
       </search>
       {text !== "" && (
-        <SearchTimeline
-          name={{ kind: "search", text, below: "", groupId: group.id }}
-          empty={<Empty title={words.nothingFound(text)} />}
-        />
+        <IfReadable query={text}>
+          <SearchTimeline
+            name={{ kind: "search", text, below: "", groupId: group.id }}
+            empty={<Empty title={words.nothingFound(text)} />}
+          />
+        </IfReadable>
       )}
     </>
   )

@@ -16,6 +16,7 @@ import { PostView } from "../posts/PostView.tsx"
 import { Popular } from "../timelines/Popular.tsx"
 import { Trends } from "../trends/Trends.tsx"
 import { useWords } from "../words/Words.ts"
+import { IfReadable } from "./IfReadable.tsx"
 import { Marked, SearchTimeline } from "./Marked.tsx"
 import { SearchTips } from "./SearchTips.tsx"
 
@@ -114,7 +115,11 @@ export default function SearchPage({ query }: PageProps): ReactNode {
             <Popular />
           </>
         )
-        : <Results text={text} />}
+        : (
+          <IfReadable query={text}>
+            <Results text={text} />
+          </IfReadable>
+        )}
     </>
   )
 }

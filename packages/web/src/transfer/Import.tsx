@@ -9,9 +9,9 @@ import { markStale } from "../api/Staleness.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { useWords } from "../words/Words.ts"
 import { defaultEncoding, EncodingField } from "./EncodingField.tsx"
-import { type Action, OtherJson, type Plan, Unusable } from "./Plan.ts"
+import { type Action, itemsOf, OtherJson, type Plan, Unusable } from "./Plan.ts"
 import { labelsOf, Names, Preview } from "./Preview.tsx"
-import { type Progress, runImport } from "./RunImport.ts"
+import { type Progress, runAll, runImport } from "./RunImport.ts"
 import { makeSteps } from "./Steps.ts"
 import { useTransferTexts } from "./Texts.ts"
 
@@ -91,13 +91,12 @@ export const Import = (): ReactNode => {
   const start = async (plan: Plan, action: Action): Promise<void> => {
     running.current = new AbortController()
     input.current?.focus()
+    const step = makeSteps(makeBulkApi(token))[action]
+    const items = new Map(itemsOf(plan).map((entries) => [entries.at(-1)!, entries]))
     // A person may be in several lists, but is followed only once.
-    const entries = action === "list" || action === "filter"
-      ? plan.entries
-      : [...new Map(plan.entries.map((entry) => [entry.name, entry])).values()]
     await runImport(
-      makeSteps(makeBulkApi(token))[action],
-      entries,
+      action === "list" ? (last) => runAll(step, items.get(last)!) : step,
+      [...items.keys()],
       running.current.signal,
       (progress) => setState({ step: "run", plan, progress })
     )

@@ -78,3 +78,18 @@ export class OtherJson extends Unusable {
     this.content = content
   }
 }
+
+/**
+ * Returns what the preview and the result both count: each person, post or hashtag once, with their entries. Only lists use
+ * several entries of a name. Filters can share a title.
+ */
+export const itemsOf = ({ content, entries }: Plan): ReadonlyArray<ReadonlyArray<Entry>> => {
+  if (content === "filters") return entries.map((entry) => [entry])
+  const byName = new Map<string, Array<Entry>>()
+  for (const entry of entries) {
+    const key = entry.name.toLowerCase()
+    if (!byName.has(key)) byName.set(key, [])
+    byName.get(key)!.push(entry)
+  }
+  return [...byName.values()]
+}

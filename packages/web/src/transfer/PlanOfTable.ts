@@ -3,6 +3,7 @@ import type { Row } from "@rookery/domain/tables/Records"
 import * as Table from "@rookery/domain/tables/Table"
 import { booleanIn } from "@rookery/domain/tables/Values"
 import * as IsoTime from "@rookery/domain/text/IsoTime"
+import * as TypedDays from "@rookery/domain/text/TypedDays"
 import { type Address, isHere, personIn, postIn } from "./Addresses.ts"
 import { type Action, type Entry, listsName, type Plan, suggestedBy } from "./Plan.ts"
 
@@ -62,8 +63,7 @@ const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry,
   const languages = cellOf("languages")?.split(/[\s,;]+/).filter((code) => code !== "")
   const list = cellOf("list")?.trim()
   const end = cellOf("expiresAt") ?? ""
-  // Other forms than ISO 8601 leave open which number is the day.
-  const expiresAt = IsoTime.instantOrDayOf(end, IsoTime.local) ?? NaN
+  const expiresAt = IsoTime.instantOrDayOf(TypedDays.toIso(end), IsoTime.local) ?? NaN
   if (end !== "" && Number.isNaN(expiresAt)) return undefined
   if (switches.some((cell) => cell !== "" && booleanIn(cell) === undefined)) return undefined
   if (languages?.some((code) => !languageCode.test(code)) === true || list === "") return undefined

@@ -1,7 +1,7 @@
 /** Says what a file contains and what its import will do, and asks before it starts. */
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useWords } from "../words/Words.ts"
-import type { Action, Plan } from "./Plan.ts"
+import { type Action, itemsOf, type Plan } from "./Plan.ts"
 import { useTransferTexts } from "./Texts.ts"
 
 const namesShown = 8
@@ -72,8 +72,8 @@ export const Preview = ({ excerpt, fileName, onCancel, onStart, plan }: Props): 
   }, [])
   const [action, setAction] = useState(plan.suggested)
   const { actions, entries } = plan
-  const people = labelsOf(plan, entries.map(({ name }) => name))
-  const count = plan.content === "posts" || plan.content === "filters" ? entries.length : people.length
+  const names = itemsOf(plan).map(([first]) => first!.name)
+  const [people, count] = [labelsOf(plan, names), names.length]
   return (
     <div ref={card} className="import-card" role="group" aria-labelledby={id} tabIndex={-1}>
       <h3 id={id}>

@@ -29,15 +29,31 @@ const pause = (signal: AbortSignal): Promise<void> =>
     signal.addEventListener("abort", end)
   })
 
+const refusals: ReadonlyArray<number | undefined> = [400, 403, 422]
+
 const attempt = async (step: Step, entry: Entry): Promise<"done" | "missing" | "refused" | "limited" | "failed"> => {
   try {
     return (await step(entry)) ?? "done"
   } catch (error) {
     const status = error instanceof MastoHttpError ? error.statusCode : undefined
     if (status === 404 || status === 410) return "missing"
-    if (status === 400 || status === 403 || status === 422) return "refused"
+    if (refusals.includes(status)) return "refused"
     return status === 429 ? "limited" : "failed"
   }
+}
+
+/** Imports entries that count as one. A refusal of one of them does not keep the others out. */
+export const runAll = async (step: Step, entries: ReadonlyArray<Entry>): ReturnType<Step> => {
+  let outcome: "refused" | undefined
+  for (const entry of entries) {
+    try {
+      await step(entry)
+    } catch (error) {
+      if (!(error instanceof MastoHttpError && refusals.includes(error.statusCode))) throw error
+      outcome = "refused"
+    }
+  }
+  return outcome
 }
 
 /** Calls `report` after each change, and resolves to the last report. */

@@ -247,6 +247,14 @@ export const ar: Required<Words> = {
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 
   // Polls
+  voters: counted("ar", {
+    zero: "لم يصوّت أحد",
+    one: "صوّت شخص واحد",
+    two: "صوّت شخصان",
+    few: "صوّت # أشخاص",
+    many: "صوّت # شخصًا",
+    other: "صوّت # شخص"
+  }),
   votes: counted("ar", {
     zero: "لا أصوات",
     one: "صوت واحد",
@@ -333,7 +341,12 @@ export const ar: Required<Words> = {
     has: "مع صور أو روابط",
     reply: "الردود فقط",
     language: "بلغة محددة",
-    date: "حسب التاريخ"
+    day: "في يوم محدد",
+    date: "حسب التاريخ",
+    phraseExample: '"قطار الصباح"',
+    withoutExample: "طيور -غربان",
+    unreadDay: (day: string) => `«${day}» ليس تاريخًا واضحًا`,
+    dayForm: "اكتب السنة ثم الشهر ثم اليوم:"
   },
 
   group: {

@@ -173,6 +173,7 @@ export const de: Required<Words> = {
   replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),
 
   // Polls
+  voters: counted("de", { one: "# Person hat abgestimmt", other: "# Personen haben abgestimmt" }),
   votes: counted("de", { one: "# Stimme", other: "# Stimmen" }),
   vote: "Abstimmen",
   pollEnded: "Endergebnis",
@@ -238,7 +239,12 @@ export const de: Required<Words> = {
     has: "Mit Bildern oder Links",
     reply: "Nur Antworten",
     language: "In einer Sprache",
-    date: "Nach Datum"
+    day: "An einem Tag",
+    date: "Nach Datum",
+    phraseExample: '"früher Zug"',
+    withoutExample: "Vögel -Krähen",
+    unreadDay: (day: string) => `„${day}“ ist kein eindeutiges Datum`,
+    dayForm: "Schreib Jahr, Monat und Tag:"
   },
 
   group: {

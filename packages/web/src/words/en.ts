@@ -165,6 +165,7 @@ export const en = {
   replyCount: counted("en", { one: "# reply", other: "# replies" }),
 
   // Polls
+  voters: counted("en", { one: "# person voted", other: "# people voted" }),
   votes: counted("en", { one: "# vote", other: "# votes" }),
   vote: "Vote",
   pollEnded: "Final results",
@@ -230,7 +231,12 @@ export const en = {
     has: "With pictures or links",
     reply: "Only replies",
     language: "In one language",
-    date: "By date"
+    day: "On one day",
+    date: "By date",
+    phraseExample: '"early train"',
+    withoutExample: "birds -crows",
+    unreadDay: (day: string) => `“${day}” isn’t a clear date`,
+    dayForm: "Write the year, month and day:"
   },
 
   group: {

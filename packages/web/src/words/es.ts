@@ -173,6 +173,7 @@ export const es: Required<Words> = {
   replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),
 
   // Polls
+  voters: counted("es", { one: "Votó # persona", many: "Votaron # de personas", other: "Votaron # personas" }),
   votes: counted("es", { one: "# voto", many: "# de votos", other: "# votos" }),
   vote: "Votar",
   pollEnded: "Resultado final",
@@ -238,7 +239,12 @@ export const es: Required<Words> = {
     has: "Con imágenes o enlaces",
     reply: "Solo respuestas",
     language: "En un idioma",
-    date: "Por fecha"
+    day: "En un día",
+    date: "Por fecha",
+    phraseExample: '"primer tren"',
+    withoutExample: "aves -cuervos",
+    unreadDay: (day: string) => `«${day}» no es una fecha clara`,
+    dayForm: "Escribe el año, el mes y el día:"
   },
 
   group: {

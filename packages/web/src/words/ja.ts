@@ -166,6 +166,7 @@ export const ja: Required<Words> = {
   replyCount: counted("ja", { other: "#件の返信" }),
 
   // Polls
+  voters: counted("ja", { other: "#人が投票" }),
   votes: counted("ja", { other: "#票" }),
   vote: "投票",
   pollEnded: "最終結果",
@@ -231,7 +232,12 @@ export const ja: Required<Words> = {
     has: "画像やリンクを含む",
     reply: "返信のみ",
     language: "言語を指定",
-    date: "日付を指定"
+    day: "特定の日",
+    date: "日付を指定",
+    phraseExample: '"始発の電車"',
+    withoutExample: "鳥 -カラス",
+    unreadDay: (day: string) => `「${day}」は日付として読み取れません`,
+    dayForm: "年、月、日の順に入力してください："
   },
 
   group: {

@@ -166,6 +166,7 @@ export const zh: Required<Words> = {
   replyCount: counted("zh", { other: "# 条回复" }),
 
   // Polls
+  voters: counted("zh", { other: "# 人已投票" }),
   votes: counted("zh", { other: "# 票" }),
   vote: "投票",
   pollEnded: "最终结果",
@@ -231,7 +232,12 @@ export const zh: Required<Words> = {
     has: "带图片或链接",
     reply: "仅回复",
     language: "指定语言",
-    date: "指定日期"
+    day: "某一天",
+    date: "指定日期",
+    phraseExample: '"早班火车"',
+    withoutExample: "鸟 -乌鸦",
+    unreadDay: (day: string) => `无法识别日期“${day}”`,
+    dayForm: "请按年、月、日的顺序输入："
   },
 
   group: {

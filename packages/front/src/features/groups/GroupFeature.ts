@@ -2,6 +2,7 @@
 import { groupKinds } from "@rookery/domain/notifications/Notification"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
@@ -19,7 +20,7 @@ import * as ImportantPostRoutes from "./ImportantPostRoutes.ts"
 import * as JoinLinkRoutes from "./JoinLinkRoutes.ts"
 import * as MemberRoutes from "./MemberRoutes.ts"
 
-type Stores = IdSource | ModerationStore | PublicTimelineStore | RelationStore | SavedPostStore
+type Stores = IdSource | ModerationStore | PostStore | PublicTimelineStore | RelationStore | SavedPostStore
 
 export const make = (
   deps: Deps & AuthFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
@@ -31,6 +32,7 @@ export const make = (
       moderation: yield* ModerationStore,
       publicTimelines: yield* PublicTimelineStore,
       relations: yield* RelationStore,
+      posts: yield* PostStore,
       savedPosts: yield* SavedPostStore
     }
     for (const kind of groupKinds) deps.notificationSubjects.provide(kind, (ids) => GroupJson.ofEvents(deps, ids))

@@ -1,7 +1,9 @@
 /** The timeline of a group, and what its moderators do with posts and with reports about them. */
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -9,7 +11,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as JsonText from "../../http/json/JsonText.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import { documented, extra, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as HiddenPins from "../accounts/HiddenPins.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -25,9 +27,11 @@ import * as GroupSchemas from "./GroupSchemas.ts"
 
 interface Needs extends AccountTimelineRoutes.Needs, PostChanges.Needs, Pick<Deps, "calls" | "remotePosts"> {
   readonly moderation: ModerationStore["Service"]
+  readonly posts: PostStore["Service"]
 }
 
 const decodeReports = Input.decoder(Schema.Struct({ resolved: Input.maybe(Input.Flag), ...Input.Paging }))
+const decodeOwn = Input.decoder(Schema.Struct({ max_id: Input.Paging.max_id, limit: Input.Paging.limit }))
 const decodeReason = Input.decoder(Schema.Struct({ reason: Input.maybe(Input.Text) }))
 
 /** The viewer for a review of the group. Neither membership nor blocks hide its posts from them. */
@@ -44,6 +48,20 @@ const timeline = (deps: Needs) =>
         ({ id }) => AccountTimelineRoutes.answer(deps, request, id, viewerOf(request))
       )
   )
+
+/** A former member of a private group finds their posts nowhere else, and may want to delete them. */
+const ownPosts = (deps: Needs) =>
+  personal("GET", `${path}/:id/own_statuses`, "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { limit, maxId = Snowflake.idMax } = Input.pageBounds(yield* decodeOwn(request.fields))
+      const group = yield* GroupAccess.inPath(deps, request)
+      const ids = yield* deps.posts.ofAuthorInGroup(me.id, group.id, maxId, limit)
+      // As in the download of their data, only their own posts are opened to them.
+      const author: Account = { ...me, isDownloading: true }
+      const statuses = yield* deps.reader.present(author, yield* deps.reader.visible(author, ids, "named", null))
+      const [next] = linkOf(deps, request, ids.map((id) => ({ id })))?.split(", ") ?? []
+      return Answer.bytes(statuses, next)
+    }))
 
 const review = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
   const { id } = yield* GroupAccess.anyGroup(deps, yield* Input.accountId(request.params[0]!))
@@ -150,6 +168,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "The posts of a group, newest first",
     ...page,
     errors: { 403: "The group is private" }
+  }),
+  documented(extra(ownPosts(deps)), {
+    summary: "My posts in a group, newest first, also after I have left it",
+    input: decodeOwn,
+    answer: Output.paged(PostSchemas.Status)
   }),
   moderating(deps, "GET", "groups/:id/timeline", "admin:read", {
     summary: "The posts of any group. For a private one, the log gets an entry",

@@ -83,8 +83,8 @@ const policyOf = ({ mediaUrl, pictureUrls = [], publicUrl }: FrontSettings): Rea
 
 const missing = new ApiError({ status: 404, error: notFound("Not found").error, headers: ["vary", "Accept"] })
 
-/** Most segments of a page's path, as in `/@ada/123/edits`. */
-const patterns = ["/:a", "/:a/:b", "/:a/:b/:c"]
+/** The path of a page has at most three segments, as in `/@ada/123/edits`. The `uri` of a post leads to its page. */
+const patterns = ["/:a", "/:a/:b", "/:a/:b/:c", "/users/:name/statuses/:id"]
 
 /** An overloaded front refuses these pages last. `/` starts the app, and `/signed-in` completes a log-in. */
 const corePaths = ["/", "/signed-in"]

@@ -3,6 +3,7 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
+import * as UnreadDays from "@rookery/domain/search/UnreadDays"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
@@ -133,6 +134,10 @@ export const statusesPage = (
 ): Effect.Effect<StatusesPage, ApiError | StoreError> =>
   Effect.gen(function*() {
     if (input.offset > offsetMax) return yield* Effect.fail(invalid(`Validation failed: offset: at most ${offsetMax}`))
+    const day = UnreadDays.firstIn(input.text)
+    if (day !== undefined) {
+      return yield* Effect.fail(invalid(`Validation failed: q: ${day} is no clear day. Write it like 2026-01-31`))
+    }
     const question = yield* questionOf(deps, me, input)
     if (question === undefined) return nothing
     const { anyForm, author, group, maxId, minId, sinceId, text, timeZone } = input

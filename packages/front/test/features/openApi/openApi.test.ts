@@ -25,7 +25,9 @@ const operationOf = (one) =>
 describe("every route", () => {
   it("has a description with a typed answer, except the web app's pages and files", () => {
     const bare = all.filter(({ doc }) => doc === undefined).map(nameOf)
-    const webApp = ["/", "/signed-in", "/:a", "/:a/:b", "/:a/:b/:c", "/assets/:name"].map((path) => `GET ${path}`)
+    const webApp = ["/", "/signed-in", "/:a", "/:a/:b", "/:a/:b/:c", "/users/:name/statuses/:id", "/assets/:name"].map((
+      path
+    ) => `GET ${path}`)
     assert.sameMembers(bare, webApp, "wrap the route in documented(…), with an answer from http/Output.ts")
   })
 

@@ -84,6 +84,8 @@ export const groups: AreaTexts["groups"] = {
   noPosts: "لا توجد منشورات بعد",
   closed: "هذه المجموعة خاصة",
   closedHint: "لا يرى منشوراتها وأعضاءها إلا الأعضاء.",
+  ownPosts: "منشوراتك في هذه المجموعة",
+  ownPostsHint: "ما زال بإمكان الأعضاء قراءتها. يمكنك حذفها هنا.",
 
   writeIn: "الكتابة إلى المجموعة",
   audience: {

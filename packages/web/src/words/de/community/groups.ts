@@ -64,6 +64,8 @@ export const groups: AreaTexts["groups"] = {
   noPosts: "Noch keine Beiträge",
   closed: "Diese Gruppe ist privat",
   closedHint: "Nur Mitglieder sehen ihre Beiträge und wer dabei ist.",
+  ownPosts: "Deine Beiträge in dieser Gruppe",
+  ownPostsHint: "Die Mitglieder können sie weiterhin lesen. Du kannst sie hier löschen.",
 
   writeIn: "Schreib an die Gruppe",
   audience: {

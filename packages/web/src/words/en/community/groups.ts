@@ -63,6 +63,8 @@ export const groups = {
   noPosts: "No posts yet",
   closed: "This group is private",
   closedHint: "Only members can see its posts and who is in it.",
+  ownPosts: "Your posts in this group",
+  ownPostsHint: "The members can still read them. You can delete them here.",
 
   writeIn: "Write to the group",
   audience: {

@@ -64,6 +64,8 @@ export const groups: AreaTexts["groups"] = {
   noPosts: "Aún no hay publicaciones",
   closed: "Este grupo es privado",
   closedHint: "Solo los miembros ven sus publicaciones y quién está en él.",
+  ownPosts: "Tus publicaciones en este grupo",
+  ownPostsHint: "Los miembros aún pueden leerlas. Puedes eliminarlas aquí.",
 
   writeIn: "Escribe al grupo",
   audience: {

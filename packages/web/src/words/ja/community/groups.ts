@@ -64,6 +64,8 @@ export const groups: AreaTexts["groups"] = {
   noPosts: "まだ投稿がありません",
   closed: "このグループは非公開です",
   closedHint: "投稿とメンバーは、メンバーだけが見られます。",
+  ownPosts: "このグループでのあなたの投稿",
+  ownPostsHint: "メンバーは引き続き読むことができます。ここで削除できます。",
 
   writeIn: "グループに投稿",
   audience: {

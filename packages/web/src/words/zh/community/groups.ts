@@ -64,6 +64,8 @@ export const groups: AreaTexts["groups"] = {
   noPosts: "还没有帖子",
   closed: "这是私密群组",
   closedHint: "只有成员能看到帖子和成员名单。",
+  ownPosts: "你在此群组中的帖子",
+  ownPostsHint: "成员仍然可以看到这些帖子。你可以在这里删除。",
 
   writeIn: "在群组中发帖",
   audience: {
