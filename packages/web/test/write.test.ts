@@ -3,8 +3,10 @@ import { assert, describe, it } from "@effect/vitest"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { MastoHttpError } from "masto"
 import { onTestFinished, vi } from "vitest"
+import * as Stored from "../src/unsent/Stored.ts"
 import { en } from "../src/words/en.ts"
 import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
+import { continued } from "../src/write/drafts/Edits.ts"
 import { localTime } from "../src/write/drafts/Schedule.ts"
 import * as Drafts from "../src/write/drafts/StoredDrafts.ts"
 import { charactersLeft, isReady, limitsOf } from "../src/write/Limits.ts"
@@ -85,18 +87,45 @@ describe("the counter", () => {
 describe("drafts", () => {
   it("are kept apart by account and target, and the oldest go first", () => {
     const store = makeStore()
-    for (let i = 0; i <= Drafts.draftsMax; i++) {
+    for (let i = 0; i <= Stored.entriesMax; i++) {
       Drafts.save(store, Drafts.keyOf("1", `reply=${i}`), { draft: draft({ text: String(i) }), at: i })
     }
     Drafts.save(store, Drafts.keyOf("2", ""), { draft: draft({ text: "other" }), at: 1_000 })
     const own = Drafts.list(store, "1")
     assert.deepStrictEqual(
       [own.length, own[0]?.target, own.at(-1)?.target],
-      [Drafts.draftsMax, `reply=${Drafts.draftsMax}`, "reply=1"]
+      [Stored.entriesMax, `reply=${Stored.entriesMax}`, "reply=1"]
     )
-    Drafts.removeAll(store, "1")
+    Stored.removeAll(store, "1")
     assert.isEmpty(Drafts.list(store, "1"))
     assert.strictEqual(Drafts.load(store, Drafts.keyOf("2", ""))?.draft.text, "other")
+  })
+
+  it("are not pushed out by the input of forms, which is bounded in size and ends with them", () => {
+    const store = makeStore()
+    Drafts.save(store, Drafts.keyOf("1", ""), { draft: draft({ text: "mine" }), at: 0 })
+    const saveForm = (i, length) =>
+      Stored.save(store, Stored.keyOf("form", "1", `a:${i}`), { at: i, text: "x".repeat(length) })
+    for (let i = 1; i <= 30; i++) saveForm(i, Stored.charactersMax / 3.5)
+    assert.isFalse(saveForm(31, Stored.charactersMax))
+    assert.deepStrictEqual(Stored.all(store, "rookery-").map(({ at }) => at), [30, 29, 28, 0])
+    Stored.removeAll(store, "1")
+    assert.strictEqual(store.length, 0)
+  })
+
+  it("of edits bring back only what the author has changed", () => {
+    const picture = { id: "5", url: "/a?expires=1", description: "", focus: { x: 0, y: 0 } }
+    const original = draft({ text: "one", warning: "old", pictures: [picture], ...dueIn(600) })
+    const current = draft({ text: "one", pictures: [{ ...picture, url: "/a?expires=2" }], ...dueIn(9_000) })
+    const saved = { original, draft: { ...original, text: "two" }, at: 0 }
+    assert.deepStrictEqual(continued(saved, current), { draft: { ...current, text: "two" }, isOutdated: false })
+    assert.isTrue(continued(saved, { ...current, text: "three" }).isOutdated)
+    assert.isFalse(continued(saved, { ...current, text: "two" }).isOutdated)
+    // 0.11 stored no original.
+    assert.include(continued({ draft: saved.draft, at: 0 }, current).draft, {
+      text: "two",
+      scheduledAt: current.scheduledAt
+    })
   })
 
   it("survive a full or damaged storage", () => {

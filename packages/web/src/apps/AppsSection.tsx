@@ -100,7 +100,12 @@ export default function AppsSection(): ReactNode {
       form={
         <section className="setting">
           <p className="quiet">{texts.intro}</p>
-          <Form action={texts.add} save={(fields) => change("POST", "apps", Object.fromEntries(fields))}>
+          <Form
+            name="apps"
+            clears
+            action={texts.add}
+            save={(fields) => change("POST", "apps", Object.fromEntries(fields))}
+          >
             <Field name="name" label={texts.name} hint={texts.nameHint} required />
           </Form>
         </section>

@@ -23,7 +23,7 @@ export const NewKey = (
     <NewSecret keyId={made.id} secret={made.secret} close={close} /> :
     (
       <div className="dialog-body">
-        <Form action={texts.createKey} save={save}>
+        <Form name={path} action={texts.createKey} save={save}>
           <fieldset className="field">
             <legend>{texts.kind}</legend>
             {Apps.keyKinds.map((kind) => (

@@ -1,6 +1,6 @@
 /** The input line under a chat. Its draft is saved like that of a post. */
 import { useQuery } from "@tanstack/react-query"
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from "react"
+import { type KeyboardEvent, type ReactNode, use, useEffect, useRef, useState } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
@@ -18,12 +18,14 @@ import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, empty } from "../write/drafts/Draft.ts"
-import * as Drafts from "../write/drafts/StoredDrafts.ts"
+
+import { MatchContext } from "../navigation/Page.ts"
 import { useDraft } from "../write/drafts/useDraft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { acceptedFiles, charactersLeft, isReady, limitsOf, takesFiles } from "../write/Limits.ts"
 import { Notice } from "../write/Notice.tsx"
 import { useForm } from "../write/useForm.ts"
+import { adoptNamedDraft, draftKeyOf } from "./ChatDrafts.ts"
 import { addressed, keyOf, pathOfChat } from "./Chats.ts"
 import { ConfirmRecipients } from "./ConfirmRecipients.tsx"
 import { withoutMentions } from "./Recipients.ts"
@@ -47,13 +49,6 @@ const hasKeyboard = (): boolean => matchMedia("(pointer: fine)").matches
 const isSendKey = ({ ctrlKey, key, metaKey, nativeEvent, shiftKey }: KeyboardEvent): boolean =>
   key === "Enter" && !shiftKey && !ctrlKey && !metaKey && !isComposing(nativeEvent) && hasKeyboard()
 
-/** What the writer has typed while the message was on its way stays. */
-const without = (draft: Draft, sent: Draft): Draft => ({
-  ...draft,
-  text: draft.text.startsWith(sent.text) ? draft.text.slice(sent.text.length) : draft.text,
-  pictures: draft.pictures.filter(({ id }) => !sent.pictures.some((picture) => picture.id === id))
-})
-
 export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNode => {
   const words = useWords()
   const texts = useTexts("video", video)
@@ -62,21 +57,29 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
   const limits = limitsOf(instance)
   const field = useRef<HTMLTextAreaElement>(null)
   const files = useRef<HTMLInputElement>(null)
-  const draftKey = Drafts.keyOf(me.id, `to=${keyOf(people)}`)
+  const draftKey = draftKeyOf(me.id, people)
+  const inAddress = use(MatchContext)?.params["name"] ?? ""
+  // The address can have former names.
+  useState(() => [keyOf(people), inAddress].forEach((names) => adoptNamedDraft(me.id, names, draftKey)))
   const { change, draft, hasNoRoom, isRestored, update } = useDraft(draftKey, start)
-  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone: isRestored })
-  const { dismiss, form, isSending, problem, send, unexpected } = useSendMessage(draftKey, (sent) => {
-    update((current) => without(current, sent.draft))
-    onSent()
-    // With more people, it is another chat.
-    if (sent.people.length > people.length && form.current !== null) navigate(pathOfChat(sent.people))
-  })
+  const pictures = usePictures({ draftKey, draft, update, token: me.token, limits, mayBeGone: isRestored })
+  const outgoingOf = (one: Draft): Outgoing => ({ draft: one, text: one.text, people, replyTo: last })
+  const { dismiss, form, isFull, isPaused, problem, send, takeNext, unexpected, unsent } = useSendMessage(
+    draftKey,
+    update,
+    outgoingOf,
+    (sent) => {
+      onSent()
+      // With more people, it is another chat.
+      if (sent.people.length > people.length && form.current !== null) navigate(pathOfChat(sent.people))
+    }
+  )
   const whole = { ...draft, text: addressed(people, draft.text) }
   const left = charactersLeft(whole, limits)
   const hasContent = draft.text.trim() !== "" || draft.pictures.length > 0
-  const maySend = isReady(whole, limits, useNow()) && hasContent && !isSending && pictures.uploads.length === 0
+  const maySend = isReady(whole, limits, useNow()) && hasContent && !isFull && pictures.uploads.length === 0
   const submit = (changes: Partial<Outgoing> = {}): void => {
-    if (maySend) send({ draft, text: draft.text, people, replyTo: last, ...changes })
+    if (maySend) send({ ...outgoingOf(draft), ...changes })
     field.current!.focus()
   }
   useGrowing(field)
@@ -86,9 +89,22 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
   }, [])
   const notice = left < 0
     ? words.write.tooLong(-left)
-    : problem ?? pictures.shownNotice ?? (hasNoRoom ? words.write.noRoom : undefined)
+    : pictures.shownNotice ?? (hasNoRoom ? words.write.noRoom : undefined)
   return (
     <form ref={form} className="message-form" onSubmit={(event) => (event.preventDefault(), submit())}>
+      {unsent.length > 0 && (
+        <p className="messages-waiting quiet">
+          <output>
+            {isPaused ? words.write.drafts : words.write.sending}:{" "}
+            <bdi>{unsent.map(({ text }) => text).join(" · ")}</bdi>
+          </output>
+          {isPaused && draft.text === "" && draft.pictures.length === 0 && (
+            <button type="button" className="button-quiet" onClick={() => (takeNext(), field.current!.focus())}>
+              {words.write.continue}
+            </button>
+          )}
+        </p>
+      )}
       {unexpected !== undefined && (
         <ConfirmRecipients
           accounts={unexpected}
@@ -98,6 +114,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
           onCancel={() => (dismiss(), field.current!.focus())}
         />
       )}
+      {problem !== undefined && <Notice>{problem}</Notice>}
       {notice !== undefined && <Notice>{notice}</Notice>}
       <PictureList {...pictures.listOf(draft)} />
       <div className="message-line">

@@ -1,10 +1,10 @@
 /** Lets the owner choose which files members can attach. */
 import { kinds } from "@rookery/domain/files/FileFormats"
-import type { Options } from "@rookery/domain/instance/Options"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import type { ServerSettings } from "../api/Admin.ts"
 import { useOptions } from "../settings/useOptions.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { useWords } from "../words/Words.ts"
@@ -12,18 +12,11 @@ import { useWords } from "../words/Words.ts"
 export const FilesPanel = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
   const [words, texts] = [useWords(), useTexts("admin", admin).files]
   const { save } = useOptions()
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = new FormData(event.currentTarget)
-    const change: Partial<Options> = {
-      file_kinds: kinds.filter((kind) => form.has(kind)),
-      file_megabytes: Number(form.get("megabytes"))
-    }
-    void save(change)
-  }
+  const submit = (form: FormData): Promise<boolean> =>
+    save({ file_kinds: kinds.filter((kind) => form.has(kind)), file_megabytes: Number(form.get("megabytes")) })
   return (
     <Panel title={texts.title} hint={texts.hint}>
-      <form className="form" onSubmit={submit}>
+      <KeptForm name="options/files" save={submit}>
         <fieldset className="field">
           <legend>{texts.kinds}</legend>
           {kinds.map((kind) => (
@@ -48,10 +41,8 @@ export const FilesPanel = ({ settings }: { readonly settings: ServerSettings }):
           />
           <p className="field-hint" id="file-megabytes-hint">{texts.megabytesHint(settings.fileMegabytesMax)}</p>
         </div>
-        <p className="form-actions">
-          <button className="button" aria-label={`${words.save}: ${texts.title}`}>{words.save}</button>
-        </p>
-      </form>
+        <Submit action={words.save} className="button" label={`${words.save}: ${texts.title}`} />
+      </KeptForm>
     </Panel>
   )
 }

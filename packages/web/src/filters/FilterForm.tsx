@@ -7,7 +7,7 @@ import {
   titleMax
 } from "@rookery/domain/filters/Filters"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { ReactNode } from "react"
 import type { Filter } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { limitedTo } from "../LimitedTo.ts"
@@ -15,6 +15,7 @@ import { explainFailure } from "../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { changesOf, linesOf, nameOf, titleOf } from "./Keywords.ts"
@@ -47,16 +48,9 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
   const { code, words } = useLocale()
   const texts = preferencesOf(words).filters
   const api = useApi()
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
-  const save = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const values = valuesOf(new FormData(event.currentTarget), filter)
-    setSaving(true)
-    const sent = filter === undefined ? api.v2.filters.create(values) : api.v2.filters.$select(filter.id).update(values)
-    sent.then(onClose).catch((error: unknown) => setProblem(explainFailure(error, words))).finally(() =>
-      setSaving(false)
-    )
+  const save = (form: FormData): PromiseLike<unknown> => {
+    const values = valuesOf(form, filter)
+    return filter === undefined ? api.v2.filters.create(values) : api.v2.filters.$select(filter.id).update(values)
   }
   const remove = (): void =>
     void api.v2.filters.$select(filter!.id).remove().then(
@@ -64,7 +58,7 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
       (error: unknown) => say(explainFailure(error, words))
     )
   return (
-    <form className="dialog-body form" onSubmit={save}>
+    <KeptForm name={`filters/${filter?.id ?? "new"}`} className="dialog-body form" save={save} onSaved={onClose}>
       <div className="field">
         <label htmlFor="filter-words">{texts.words}</label>
         <textarea
@@ -136,13 +130,11 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
         />
         <p id="filter-title-hint" className="field-hint">{texts.nameHint}</p>
       </div>
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+      <Submit action={words.save}>
         {filter !== undefined && (
           <button type="button" className="button button-danger" onClick={remove}>{texts.remove}</button>
         )}
-      </p>
-    </form>
+      </Submit>
+    </KeptForm>
   )
 }

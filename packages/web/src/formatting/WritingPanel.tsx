@@ -1,11 +1,12 @@
 /** The owner's options for what members write: formatting, and the length of posts. */
 import { postCharacters } from "@rookery/domain/instance/OptionLimits"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import type { ServerSettings } from "../api/Admin.ts"
 import { serverOf } from "../instance/ServerTexts.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { formatting } from "../words/en/community/formatting.ts"
 import { useWords } from "../words/Words.ts"
@@ -15,10 +16,7 @@ export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }
   const texts = useTexts("formatting", formatting).owner
   const { save } = useOptions()
   const { postCharactersFixed: isFixed, postCharactersMax } = settings
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    void save({ post_characters_max: Number(new FormData(event.currentTarget).get("length")) })
-  }
+  const submit = (form: FormData): Promise<boolean> => save({ post_characters_max: Number(form.get("length")) })
   return (
     <Panel title={texts.title}>
       <Switch
@@ -27,7 +25,7 @@ export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }
         isOn={settings.formatting}
         onChange={(isOn) => void save({ formatting: isOn })}
       />
-      <form className="form" onSubmit={submit}>
+      <KeptForm name="options/length" save={submit}>
         <div className="field">
           <label htmlFor="post-length">{texts.length}</label>
           <input
@@ -46,12 +44,8 @@ export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }
             {isFixed ? serverOf(words).fixed("POST_TEXT_MAX") : texts.lengthHint}
           </p>
         </div>
-        {!isFixed && (
-          <p className="form-actions">
-            <button className="button">{texts.setLength}</button>
-          </p>
-        )}
-      </form>
+        {!isFixed && <Submit action={texts.setLength} className="button" />}
+      </KeptForm>
     </Panel>
   )
 }

@@ -2,13 +2,14 @@
 import "../styles/forms.css"
 import { type GroupVisibility, type Joining, joinings, rulesMax, visibilities } from "@rookery/domain/groups/Groups"
 import * as Limits from "@rookery/domain/Limits"
-import { type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type ReactNode, type Ref, useId, useRef, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { useIsMembersOnly } from "../logIn/MembersOnly.ts"
 import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { useReplyTexts } from "../replies/Texts.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 import type { Group } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
@@ -38,21 +39,26 @@ const Field = ({ children, hint, label, problem }: FieldProps): ReactNode => {
 
 interface ChoiceProps {
   readonly name: string
+  readonly value: string
   readonly isOn: boolean
   readonly onChoose: () => void
   readonly children: ReactNode
 }
 
-const Choice = ({ children, isOn, name, onChoose }: ChoiceProps): ReactNode => (
+const Choice = ({ children, isOn, name, onChoose, value }: ChoiceProps): ReactNode => (
   <label className="choice">
-    <input type="radio" name={name} checked={isOn} onChange={onChoose} />
+    <input type="radio" name={name} value={value} checked={isOn} onChange={onChoose} />
     <span>{children}</span>
   </label>
 )
 
-const TextFields = (
-  { group, nameProblem }: { readonly group: Group | undefined; readonly nameProblem: string | undefined }
-): ReactNode => {
+interface TextFieldsProps {
+  readonly group: Group | undefined
+  readonly nameProblem: string | undefined
+  readonly username: Ref<HTMLInputElement>
+}
+
+const TextFields = ({ group, nameProblem, username }: TextFieldsProps): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const { seenByAll } = useIsMembersOnly() ? texts.membersOnly : texts
@@ -69,6 +75,7 @@ const TextFields = (
           {(field) => (
             <input
               {...field}
+              ref={username}
               name="username"
               required
               pattern="\w+"
@@ -101,46 +108,41 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const call = useAdmin()
   const [visibility, setVisibility] = useState<GroupVisibility>(group?.visibility ?? "public")
   // Until somebody chooses, each setting follows the one before it, like the defaults of the server.
-  const [chosenJoining, setJoining] = useState<Joining | undefined>(group?.joining)
-  const joining = chosenJoining ?? (visibility === "private" ? "invitation" : "open")
-  const [isListed, setListed] = useState(group?.discoverable)
-  const discoverable = isListed ?? joining !== "invitation"
-  const [posting, setPosting] = useState(group?.posting ?? "members")
+  const [chosenJoining, setJoining] = useState<Joining>()
+  const joining = chosenJoining ?? group?.joining ?? (visibility === "private" ? "invitation" : "open")
+  const [isListed, setListed] = useState<boolean>()
+  const discoverable = isListed ?? group?.discoverable ?? joining !== "invitation"
+  const [chosenPosting, setPosting] = useState<Group["posting"]>()
+  const posting = chosenPosting ?? group?.posting ?? "members"
   const replyTexts = useReplyTexts()
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
-  const isOfName = nameCodes.some((code) => problem === words.refusals.codes[code])
-  const save = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
-    const fields = {
-      ...Object.fromEntries(new FormData(form)),
-      visibility,
-      joining,
-      discoverable,
-      posting
-    }
-    setSaving(true)
-    setProblem(undefined)
+  const [nameProblem, setNameProblem] = useState<string>()
+  const username = useRef<HTMLInputElement>(null)
+  const save = (form: FormData): Promise<Group | false> => {
+    const fields = { ...Object.fromEntries(form), visibility, joining, discoverable, posting }
+    setNameProblem(undefined)
     const sent = group ? call("PATCH", `${groupsRoute}/${group.id}`, fields) : call("POST", groupsRoute, fields)
-    sent.then(({ data }) => {
-      onSaved(data)
-    }, (error: unknown) => {
-      setProblem(explainFailure(error, words))
-      if (!nameCodes.some((code) => code === codeOf(error))) return
-      const field = form.elements.namedItem("username") as HTMLInputElement
-      field.focus({ preventScroll: true })
-      field.scrollIntoView({ block: "nearest" })
-    }).finally(() => setSaving(false))
+    return sent.then(({ data }) => data, (error: unknown) => {
+      if (username.current === null || !nameCodes.some((code) => code === codeOf(error))) throw error
+      setNameProblem(explainFailure(error, words))
+      username.current.focus({ preventScroll: true })
+      username.current.scrollIntoView({ block: "nearest" })
+      return false
+    })
   }
   return (
-    <form className="form" onSubmit={save}>
-      <TextFields group={group} nameProblem={isOfName ? problem : undefined} />
+    <KeptForm name={`groups/${group?.id ?? "new"}`} save={save} onSaved={onSaved}>
+      <TextFields group={group} nameProblem={nameProblem} username={username} />
       {group === undefined && (
         <fieldset className="field">
           <legend>{texts.whoReads}</legend>
           {visibilities.map((one) => (
-            <Choice key={one} name="visibility" isOn={one === visibility} onChoose={() => setVisibility(one)}>
+            <Choice
+              key={one}
+              value={one}
+              name="visibility"
+              isOn={one === visibility}
+              onChoose={() => setVisibility(one)}
+            >
               {texts.visibility[one]}
               <span className="field-hint">{texts.visibilityHints[one]}</span>
             </Choice>
@@ -151,21 +153,19 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
       <fieldset className="field">
         <legend>{texts.whoJoins}</legend>
         {joinings.map((one) => (
-          <Choice key={one} name="joining" isOn={one === joining} onChoose={() => setJoining(one)}>
+          <Choice key={one} value={one} name="joining" isOn={one === joining} onChoose={() => setJoining(one)}>
             {texts.joining[one]}
           </Choice>
         ))}
       </fieldset>
-      <Switch label={texts.discoverable} isOn={discoverable} onChange={setListed} />
+      <Switch name="discoverable" label={texts.discoverable} isOn={discoverable} onChange={setListed} />
       <Switch
+        name="posting"
         label={replyTexts.posting}
         isOn={posting === "moderators"}
         onChange={(isOn) => setPosting(isOn ? "moderators" : "members")}
       />
-      {problem !== undefined && !isOfName && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{group ? words.save : texts.createNow}</button>
-      </p>
-    </form>
+      <Submit action={group ? words.save : texts.createNow} />
+    </KeptForm>
   )
 }

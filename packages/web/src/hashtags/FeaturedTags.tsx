@@ -1,13 +1,14 @@
 /** The hashtags on the person's own profile. */
 import { featuredTagsMax } from "@rookery/domain/Limits"
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { featuredTagsQuery } from "../api/PeopleQueries.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { say } from "../parts/Messages.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 
 export const FeaturedTags = (): ReactNode => {
@@ -17,12 +18,7 @@ export const FeaturedTags = (): ReactNode => {
   const query = featuredTagsQuery(api)
   const { data: tags = [] } = useQuery(query)
   const fail = (error: unknown): void => void say(explainFailure(error, words))
-  const add = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
-    const name = String(new FormData(form).get("tag")).trim().replace(/^#/, "")
-    api.v1.featuredTags.create({ name }).then(() => form.reset(), fail)
-  }
+  const add = (form: FormData) => api.v1.featuredTags.create({ name: String(form.get("tag")).trim().replace(/^#/, "") })
   return (
     <section className="setting">
       <h2>{texts.tags}</h2>
@@ -45,7 +41,7 @@ export const FeaturedTags = (): ReactNode => {
         </ul>
       )}
       {tags.length < featuredTagsMax && (
-        <form className="input-line" onSubmit={add}>
+        <KeptForm name="featured-tags" className="input-line" clears save={add}>
           <input
             className="input"
             name="tag"
@@ -56,8 +52,8 @@ export const FeaturedTags = (): ReactNode => {
             autoComplete="off"
             autoCapitalize="none"
           />
-          <button className="button">{texts.add}</button>
-        </form>
+          <Submit action={texts.add} className="button" />
+        </KeptForm>
       )}
     </section>
   )

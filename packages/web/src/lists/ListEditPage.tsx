@@ -30,7 +30,7 @@ const Settings = ({ list }: { readonly list: List }): ReactNode => {
   }
   return (
     <section className="setting">
-      <ListForm key={list.title} list={list} onSaved={() => void say(words.saved)} />
+      <ListForm list={list} onSaved={() => void say(words.saved)} />
       <button
         type="button"
         className="button button-danger"

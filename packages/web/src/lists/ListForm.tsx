@@ -1,13 +1,12 @@
 /** The settings of a list, for a new one and to change one. */
 import { repliesPolicies, type RepliesPolicy, titleMax } from "@rookery/domain/lists/Lists"
 import { useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { ReactNode } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { whenFresh } from "../api/Reloading.ts"
 import { limitedTo } from "../LimitedTo.ts"
-import { explainFailure } from "../parts/ExplainFailure.ts"
-import { say } from "../parts/Messages.tsx"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 import { listsOf } from "./Texts.ts"
 
@@ -21,24 +20,19 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
   const words = useWords()
   const api = useApi()
   const queries = useQueryClient()
-  const [isSaving, setSaving] = useState(false)
-  const save = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = new FormData(event.currentTarget)
+  const save = async (form: FormData): Promise<List> => {
     const settings = {
       title: String(form.get("title")).trim(),
       repliesPolicy: form.get("replies") as RepliesPolicy,
       exclusive: form.has("exclusive")
     }
-    setSaving(true)
     const sent = list === undefined ? api.v1.lists.create(settings) : api.v1.lists.$select(list.id).update(settings)
-    sent.then(async (saved) => {
-      await whenFresh(queries)
-      onSaved(saved)
-    }).catch((error: unknown) => say(explainFailure(error, words))).finally(() => setSaving(false))
+    const saved = await sent
+    await whenFresh(queries)
+    return saved
   }
   return (
-    <form className="form" onSubmit={save}>
+    <KeptForm name={`lists/${list?.id ?? "new"}`} save={save} onSaved={onSaved}>
       <div className="field">
         <label htmlFor="list-title">{listsOf(words).name}</label>
         <input
@@ -75,11 +69,7 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
         </span>
         <input type="checkbox" name="exclusive" defaultChecked={list?.exclusive} />
       </label>
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>
-          {list === undefined ? listsOf(words).create : words.save}
-        </button>
-      </p>
-    </form>
+      <Submit action={list === undefined ? listsOf(words).create : words.save} />
+    </KeptForm>
   )
 }

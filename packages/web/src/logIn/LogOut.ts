@@ -1,18 +1,18 @@
 /** Ends a log-in on the server, and forgets it in this browser. */
 import { remove, type SignedIn } from "../auth/Accounts.ts"
 import { stopMarkers } from "../timelines/Place.ts"
-import * as Drafts from "../write/drafts/StoredDrafts.ts"
+import { removeAll } from "../unsent/Stored.ts"
 import { deleteCookie } from "./RenewalCookies.ts"
 
 const unauthorized = 401
 const requestMillisMax = 10_000
 
 /**
- * Forgets an account that leaves on purpose, so that the next person finds no drafts. If the server ends a log-in, its
- * drafts stay.
+ * Forgets an account that leaves on purpose, so that the next person finds nothing that it has typed. If the server
+ * ends a log-in, all that stays.
  */
 export const removeWithDrafts = (id: string): void => {
-  Drafts.removeAll(localStorage, id)
+  removeAll(localStorage, id)
   remove(id)
   deleteCookie(id)
 }

@@ -96,7 +96,7 @@ export const AddPasskey = ({ close }: Props): ReactNode => {
     await save("passkeys", { name, credential: JSON.stringify(await startRegistration({ optionsJSON })) })
   }
   return shown ?? (
-    <StepForm action={texts.next} onSubmit={add}>
+    <StepForm name="passkey" action={texts.next} onSubmit={add}>
       <div className="field">
         <label htmlFor="passkey-name">{texts.passkeyName}</label>
         <input id="passkey-name" name="name" className="input" maxLength={60} autoComplete="off" dir="auto" required />

@@ -1,9 +1,9 @@
 /** A form in a dialog that changes how one logs in. */
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import { type ReactNode, useState } from "react"
 import { Refused } from "../api/OwnAccount.ts"
-import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PasswordField } from "../settings/account/PasswordField.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import { useWords } from "../words/Words.ts"
@@ -13,43 +13,34 @@ export type Fields = Readonly<Record<string, FormDataEntryValue>>
 interface Props {
   /** The text of the button. */
   readonly action: string
+  /** As in `KeptForm`, for a step with a field that is no secret. */
+  readonly name?: string
   readonly asksPassword?: boolean
   readonly onSubmit: (fields: Fields) => Promise<unknown>
   readonly children?: ReactNode
 }
 
-interface Problems {
-  readonly password?: string
-  readonly other?: string
-}
+const isAbout = (field: string, error: unknown): boolean => error instanceof Refused && field in error.details
 
-export const StepForm = ({ action, asksPassword = true, children, onSubmit }: Props): ReactNode => {
+export const StepForm = ({ action, asksPassword = true, children, name = "log-in", onSubmit }: Props): ReactNode => {
   const words = useWords()
   const { passwords } = preferencesOf(words).account
   const texts = useTexts("secondFactor", secondFactor)
-  const [problems, setProblems] = useState<Problems>({})
-  const [isSending, setSending] = useState(false)
-  const problemsOf = (error: unknown): Problems => {
-    if (!(error instanceof Refused)) return { other: explainFailure(error, words) }
-    if ("password" in error.details) return { password: passwords.wrong }
-    return { other: "otp" in error.details ? texts.wrongCode : explainFailure(error, words) }
+  const [wrongPassword, setWrongPassword] = useState<string>()
+  const save = (fields: FormData): Promise<unknown> => {
+    setWrongPassword(undefined)
+    return onSubmit(Object.fromEntries(fields)).catch((error: unknown) => {
+      if (!isAbout("password", error)) throw error
+      setWrongPassword(passwords.wrong)
+      return false
+    })
   }
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    setSending(true)
-    setProblems({})
-    onSubmit(Object.fromEntries(new FormData(event.currentTarget)))
-      .catch((error: unknown) => setProblems(problemsOf(error)))
-      .finally(() => setSending(false))
-  }
+  const explain = (error: unknown): string | undefined => isAbout("otp", error) ? texts.wrongCode : undefined
   return (
-    <form className="dialog-body form" onSubmit={submit}>
+    <KeptForm name={name} className="dialog-body form" save={save} explain={explain}>
       {children}
-      {asksPassword && <PasswordField name="password" label={passwords.current} problem={problems.password} />}
-      {problems.other !== undefined && <p className="field-error" role="alert">{problems.other}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSending}>{action}</button>
-      </p>
-    </form>
+      {asksPassword && <PasswordField name="password" label={passwords.current} problem={wrongPassword} />}
+      <Submit action={action} />
+    </KeptForm>
   )
 }

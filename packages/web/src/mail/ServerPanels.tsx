@@ -1,6 +1,6 @@
 /** The owner's form for the mail server, and the test mail. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
-import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type ComponentProps, type ReactNode, useId, useState } from "react"
 import type { Answer, Entity } from "../api/Api.ts"
 import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
@@ -9,6 +9,7 @@ import { ask } from "../parts/Ask.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
 import { useWords } from "../words/Words.ts"
@@ -46,7 +47,7 @@ const Fields = ({ server }: Pick<MailServer, "server">): ReactNode => {
         placeholder="smtp.example.org"
         inputMode="url"
         required
-        value={host}
+        defaultValue={server?.host}
         onChange={(event) => setHost(event.target.value)}
       />
       <Field
@@ -61,7 +62,7 @@ const Fields = ({ server }: Pick<MailServer, "server">): ReactNode => {
       <Field
         name="username"
         label={texts.username}
-        value={username}
+        defaultValue={server?.username ?? ""}
         onChange={(event) => setUsername(event.target.value)}
       />
       <Field
@@ -88,36 +89,27 @@ const ServerForm = ({ children, server }: Pick<MailServer, "server"> & { readonl
   const words = useWords()
   const texts = useTexts("mail", mail).owner
   const [call, queries] = [useAdmin(), useQueryClient()]
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
+
   const [saves, setSaves] = useState(0)
   const show = ({ data }: Answer<MailServer>): void => {
     queries.setQueryData(queryKey, data)
     setSaves(saves + 1)
     say(words.saved)
   }
-  const send = (method: "DELETE" | "PUT", change?: object): void => {
-    setSaving(true)
-    setProblem(undefined)
-    call(method, "mail", change).then(show, (error: unknown) => setProblem(explainFailure(error, words)))
-      .finally(() => setSaving(false))
-  }
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    send("PUT", Object.fromEntries(new FormData(event.currentTarget)))
-  }
+  const save = (fields: FormData) => call("PUT", "mail", Object.fromEntries(fields))
   const remove = (): void =>
-    ask({ text: texts.removeMeaning, yes: texts.remove, no: words.cancel }, () => send("DELETE"))
+    ask(
+      { text: texts.removeMeaning, yes: texts.remove, no: words.cancel },
+      () => void call("DELETE", "mail").then(show, (error: unknown) => say(explainFailure(error, words)))
+    )
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm name="mail" save={save} onSaved={show}>
       <Fields key={`${saves} ${JSON.stringify(server)}`} server={server} />
       {children}
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+      <Submit action={words.save}>
         {server !== null && <button type="button" className="button" onClick={remove}>{texts.remove}</button>}
-      </p>
-    </form>
+      </Submit>
+    </KeptForm>
   )
 }
 

@@ -10,7 +10,7 @@ import type { DraftPicture } from "../write/drafts/Draft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { PictureDetails } from "./PictureDetails.tsx"
 import type { Slot } from "./PictureOrder.ts"
-import type { Upload } from "./useUploads.ts"
+import type { Upload } from "./Uploads.ts"
 
 interface PictureListProps {
   /** In the order of the post. */

@@ -4,7 +4,7 @@ import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
 import { acceptedFormats, isMediaType, type Limits, takesFiles } from "../write/Limits.ts"
-import type { Upload } from "./useUploads.ts"
+import type { Upload } from "./Uploads.ts"
 
 /** Returns a function that says what the server takes in place of a file. */
 export const useWrongKind = (limits: Limits): (file: File) => string => {

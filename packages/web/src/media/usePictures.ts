@@ -1,8 +1,9 @@
 /** Adds pictures to a draft: checks the files, uploads them, and notices pictures that the server has deleted since. */
-import { useEffect, useEffectEvent, useState } from "react"
+import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
 import { codeOf } from "../parts/ExplainFailure.ts"
+import { say } from "../parts/Messages.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
@@ -11,9 +12,11 @@ import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
 import { bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
 import { useRefusal, useWrongKind } from "./Refusal.ts"
-import { type Upload, useUploads } from "./useUploads.ts"
+import type { Upload } from "./Uploads.ts"
+import * as Uploads from "./Uploads.ts"
 
 interface Options {
+  readonly draftKey: string
   readonly draft: Draft
   readonly update: (change: (draft: Draft) => Draft) => void
   readonly token: string
@@ -24,7 +27,7 @@ interface Options {
 
 type Change = (pictures: ReadonlyArray<DraftPicture>) => ReadonlyArray<DraftPicture>
 
-export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options) => {
+export const usePictures = ({ draft, draftKey, limits, mayBeGone, token, update }: Options) => {
   const api = useApi()
   const { code, words: { write: words } } = useLocale()
   const texts = useTexts("video", video)
@@ -33,10 +36,26 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
   const [turns] = useState(() => new Map<string, number>())
   const changePictures = (id: Part["id"], change: Change): void =>
     update((current) => changePart(current, id, ({ pictures }) => ({ pictures: change(pictures) })))
-  const { add: upload, remove, retry, uploads } = useUploads(token, (picture, { id, part }) => {
-    turns.set(picture.id, id)
-    changePictures(part, (pictures) => withPicture(pictures, picture, turns))
-  }, !limits.convertsClips)
+  const uploads = useSyncExternalStore(Uploads.subscribe, () => Uploads.uploadsOf(draftKey))
+  const isOpen = useRef(false)
+  const owner: Uploads.Owner = {
+    token,
+    sendsPreviews: !limits.convertsClips,
+    onDone: (picture, { id, part }) => {
+      turns.set(picture.id, id)
+      changePictures(part, (pictures) => withPicture(pictures, picture, turns))
+    },
+    onFailed: ({ name }) => void (isOpen.current || say(words.uploadFailed(name)))
+  }
+  const takeOver = useEffectEvent(() => Uploads.takeOver(draftKey, owner))
+  useEffect(() => {
+    isOpen.current = true
+    takeOver()
+    return () => void (isOpen.current = false)
+  }, [])
+  // A draft with nothing but an upload is saved too, with its audience.
+  const saveDraft = (): void => update((current) => current)
+  const remove = (upload: Upload): void => (Uploads.remove(draftKey, upload), saveDraft())
   const uploadsOf = ({ id }: Part): ReadonlyArray<Upload> => uploads.filter(({ part }) => part === id)
 
   const findGone = useEffectEvent(() => {
@@ -80,7 +99,8 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     setNotice(
       good.length > room ? tooMany(limits.pictures) : refusals.find((refusal) => refusal !== undefined)
     )
-    for (const file of good.slice(0, Math.max(0, room))) upload(file, part.id)
+    for (const file of good.slice(0, Math.max(0, room))) Uploads.add(draftKey, owner, file, part.id)
+    saveDraft()
   }
 
   const explain = useRefusal(limits)
@@ -90,11 +110,10 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     uploadsOf,
     add,
     remove,
-    retry,
     shownNotice: failed === undefined ? notice : explain(failed),
     /** Stops all uploads. */
     clear: (): void => {
-      for (const one of uploads) remove(one)
+      Uploads.removeAll(draftKey)
       setNotice(undefined)
     },
     /** Returns what `PictureList` needs for one post of the draft. */
@@ -102,7 +121,7 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
       slots: slotsOf(part.pictures, uploadsOf(part), turns),
       descriptionMax: limits.descriptionCharacters,
       onChange: (change: Change): void => changePictures(part.id, change),
-      onRetry: retry,
+      onRetry: (upload: Upload): void => Uploads.retry(draftKey, upload),
       onRemoveUpload: remove
     })
   }

@@ -1,19 +1,21 @@
 /** Actions of moderators. Each asks for a reason first, which the log keeps. */
 import { commentMax } from "@rookery/domain/moderation/Moderation"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
-import { explainFailure } from "../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
-import { say } from "../parts/Messages.tsx"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 import { moderationOf } from "./Texts.ts"
 
-/** The request: a route below `/api/x/admin`, or a function that sends another one. */
+/**
+ * The request: a route below `/api/x/admin`, or a function that sends another one. The reason is kept
+ * under `name`, or else under the path.
+ */
 type Target =
-  | { readonly method?: "DELETE" | "POST"; readonly path: string }
-  | { readonly send: (reason: string) => Promise<unknown> }
+  | { readonly method?: "DELETE" | "POST"; readonly path: string; readonly name?: string }
+  | { readonly send: (reason: string) => Promise<unknown>; readonly name: string }
 
 type Action = Target & {
   readonly title: string
@@ -29,29 +31,26 @@ export const ActionForm = (
 ): ReactNode => {
   const words = useWords()
   const call = useAdmin()
-  const act = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const reason = String(new FormData(event.currentTarget).get("reason")).trim()
-    onClose()
-    const sent = "send" in action
+  const act = (form: FormData): Promise<unknown> => {
+    const reason = String(form.get("reason")).trim()
+    return "send" in action
       ? action.send(reason)
       : call(action.method ?? "POST", action.path, { ...action.fields, reason })
-    sent.then(() => action.onDone?.(), (error: unknown) => say(explainFailure(error, words)))
   }
+  const name = `reason/${"send" in action ? action.name : action.name ?? action.path}`
+  const done = (): void => (onClose(), action.onDone?.())
   return (
-    <form className="dialog-body" onSubmit={act}>
+    <KeptForm name={name} className="dialog-body" save={act} onSaved={done} onCancel={onClose}>
       {action.hint !== undefined && <p>{action.hint}</p>}
       <div className="field">
         <label htmlFor="reason">{moderationOf(words).reason}</label>
         <textarea id="reason" className="input" name="reason" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
       </div>
-      <p className="form-actions">
-        <button className={action.isDangerous === true ? "button button-destroy" : "button button-main"}>
-          {action.title}
-        </button>
-        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-      </p>
-    </form>
+      <Submit
+        action={action.title}
+        className={action.isDangerous === true ? "button button-destroy" : "button button-main"}
+      />
+    </KeptForm>
   )
 }
 

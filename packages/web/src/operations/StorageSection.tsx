@@ -2,7 +2,7 @@
 import { sizeIn } from "@rookery/domain/health/Problems"
 import { quotaMegabytesMax } from "@rookery/domain/instance/OptionLimits"
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import { Table } from "../admin/Table.tsx"
 import { useAdmin } from "../api/Admin.ts"
@@ -11,6 +11,7 @@ import { isOwner } from "../auth/Roles.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useOptions } from "../settings/useOptions.ts"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -35,15 +36,12 @@ const DiskMeter = ({ folder, freeBytes, reserveBytes, totalBytes }: Disk): React
 
 const Quota = (): ReactNode => {
   const [words, texts, { query, save }] = [useWords(), useTexts("admin", admin).storage, useOptions()]
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    void save({ quota_megabytes: Number(new FormData(event.currentTarget).get("megabytes")) })
-  }
+  const submit = (form: FormData): Promise<boolean> => save({ quota_megabytes: Number(form.get("megabytes")) })
   return (
     <Panel title={texts.quota} hint={texts.quotaHint}>
       <Loaded query={query}>
         {({ quotaMegabytes }) => (
-          <form className="form" onSubmit={submit}>
+          <KeptForm name="options/quota" save={submit}>
             <div className="field">
               <label htmlFor="quota">{texts.megabytes}</label>
               <input
@@ -59,10 +57,8 @@ const Quota = (): ReactNode => {
               />
               <p className="field-hint" id="quota-hint">{texts.megabytesHint}</p>
             </div>
-            <p className="form-actions">
-              <button className="button">{words.save}</button>
-            </p>
-          </form>
+            <Submit action={words.save} className="button" />
+          </KeptForm>
         )}
       </Loaded>
     </Panel>

@@ -32,9 +32,11 @@ export const Dialogs = (): ReactNode => {
   const current = useSyncExternalStore(subscribe, () => open, () => undefined)
   // Another account has nothing to do with the dialog.
   useEffect(() => close, [])
+  // A request can end after its dialog was closed, and another one opened.
+  const closeCurrent = (): void => void (open === current && close())
   return current && (
     <Late onClose={close}>
-      <Dialog title={current.title} onClose={close}>{current.content(close)}</Dialog>
+      <Dialog title={current.title} onClose={close}>{current.content(closeCurrent)}</Dialog>
     </Late>
   )
 }

@@ -1,6 +1,6 @@
 /** The items of a post's menu that concern quotes. */
 import { useQueryClient } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
@@ -11,6 +11,7 @@ import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { pathOfPost } from "../posts/Addresses.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"
 import { useWords } from "../words/Words.ts"
@@ -23,24 +24,18 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
   const queries = useQueryClient()
   const words = useWords()
   const texts = useTexts("quotes", quotes)
-  const save = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const quoteApprovalPolicy = new FormData(event.currentTarget).get("quote-policy") as QuotePolicy
-    api.v1.statuses.$select(post.id).interactionPolicy.update({ quoteApprovalPolicy }).then(({ quoteApproval }) => {
-      changePost(queries, post.id, (current) => ({ ...current, quoteApproval }), true)
-      say(words.saved)
-    }, (error: unknown) => say(explainFailure(error, words)))
-    onClose()
+  const save = async (form: FormData): Promise<void> => {
+    const quoteApprovalPolicy = form.get("quote-policy") as QuotePolicy
+    const { quoteApproval } = await api.v1.statuses.$select(post.id).interactionPolicy.update({ quoteApprovalPolicy })
+    changePost(queries, post.id, (current) => ({ ...current, quoteApproval }), true)
+    say(words.saved)
   }
   return (
-    <form className="dialog-body" onSubmit={save}>
+    <KeptForm name={`quote-policy/${post.id}`} className="dialog-body" save={save} onSaved={onClose} onCancel={onClose}>
       <PolicyField legend={texts.thisPost} value={policyOf(post)} />
       <p className="quiet">{texts.earlierStay}</p>
-      <p className="form-actions">
-        <button className="button button-main">{words.save}</button>
-        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-      </p>
-    </form>
+      <Submit action={words.save} />
+    </KeptForm>
   )
 }
 

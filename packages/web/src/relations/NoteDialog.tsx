@@ -1,11 +1,12 @@
 /** A note about a person that only the viewer sees. */
 import { privateNoteMax } from "@rookery/domain/Limits"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { limitedTo } from "../LimitedTo.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 import type { PersonDialogProps } from "./BlockDialog.tsx"
-import { useChangeRelation } from "./useRelation.ts"
+import { useSaveRelation } from "./useRelation.ts"
 
 interface NoteDialogProps extends PersonDialogProps {
   /** The note so far. */
@@ -14,15 +15,13 @@ interface NoteDialogProps extends PersonDialogProps {
 
 export default function NoteDialog({ account, note, onClose }: NoteDialogProps): ReactNode {
   const words = useWords()
-  const change = useChangeRelation(account)
-  const save = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const comment = String(new FormData(event.currentTarget).get("note")).trim()
-    change({ note: comment }, (target) => target.note.create({ comment }))
-    onClose()
+  const change = useSaveRelation(account)
+  const save = (form: FormData): Promise<void> => {
+    const comment = String(form.get("note")).trim()
+    return change({ note: comment }, (target) => target.note.create({ comment }))
   }
   return (
-    <form className="dialog-body" onSubmit={save}>
+    <KeptForm name={`note/${account.id}`} className="dialog-body" save={save} onSaved={onClose} onCancel={onClose}>
       <div className="field">
         <textarea
           className="input"
@@ -36,10 +35,7 @@ export default function NoteDialog({ account, note, onClose }: NoteDialogProps):
         />
         <p id="note-hint" className="field-hint">{words.relations.noteHint}</p>
       </div>
-      <p className="form-actions">
-        <button className="button button-main">{words.save}</button>
-        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-      </p>
-    </form>
+      <Submit action={words.save} />
+    </KeptForm>
   )
 }

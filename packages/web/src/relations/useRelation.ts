@@ -23,18 +23,23 @@ export type ChangeRelation = (
   onDone?: () => void
 ) => void
 
-export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation => {
+/** For a form: the returned function rejects if the server refuses the change. */
+export const useSaveRelation = (account: Pick<Account, "id">) => {
   const api = useApi()
   const queries = useQueryClient()
-  const words = useWords()
   const { queryKey } = relationshipQuery(api, account.id)
-  return (expected, send, onDone) => {
+  return async (...[expected, send]: Parameters<ChangeRelation>): Promise<void> => {
     keptRows.add(account.id)
-    saveQuery(queries, queryKey, expected, () => send(api.v1.accounts.$select(account.id))).then(() => {
-      if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
-      else if (expected.following === false) removeAuthor(queries, account.id, home)
-      else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
-      onDone?.()
-    }, (error: unknown) => say(explainFailure(error, words)))
+    await saveQuery(queries, queryKey, expected, () => send(api.v1.accounts.$select(account.id)))
+    if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
+    else if (expected.following === false) removeAuthor(queries, account.id, home)
+    else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
   }
+}
+
+export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation => {
+  const save = useSaveRelation(account)
+  const words = useWords()
+  return (expected, send, onDone) =>
+    void save(expected, send).then(onDone, (error: unknown) => say(explainFailure(error, words)))
 }

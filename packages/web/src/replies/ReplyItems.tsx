@@ -1,7 +1,7 @@
 /** The items of a post's menu that decide who can reply, and which replies a thread shows. */
 import { policies } from "@rookery/domain/posts/Policies"
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { type AnyRequest, useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -15,38 +15,42 @@ import { openDialog } from "../parts/Dialogs.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 import { reloadThreads, showRules } from "./Changes.ts"
 import { rulesOf } from "./Rules.ts"
 import { useChoiceTexts, useReplyTexts } from "./Texts.ts"
 
-/** Returns a function that sends a change, and then says `done` or why it failed. `first` begins the thread. */
-const useChangeRules = (first: Post | undefined) => {
-  const [api, call, queries, words] = [useApi(), useAdmin(), useQueryClient(), useWords()]
-  const change = async (done: string, ...request: AnyRequest): Promise<void> => {
+/** Returns a function that sends a change, and then says `done`. `first` begins the thread. */
+const useSaveRules = (first: Post | undefined) => {
+  const [api, call, queries] = [useApi(), useAdmin(), useQueryClient()]
+  return async (done: string, ...request: AnyRequest): Promise<void> => {
     await call(...request)
     say(done)
     if (first === undefined) reloadThreads(queries)
     else showRules(queries, await api.v1.statuses.$select(first.id).fetch())
   }
-  return (...given: Parameters<typeof change>): void =>
-    void change(...given).catch((error: unknown) => say(explainFailure(error, words)))
+}
+
+/** The same for a menu, which says why a change failed. */
+const useChangeRules = (first: Post | undefined) => {
+  const [save, words] = [useSaveRules(first), useWords()]
+  return (...given: Parameters<typeof save>): void =>
+    void save(...given).catch((error: unknown) => say(explainFailure(error, words)))
 }
 
 const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: () => void }): ReactNode => {
   const words = useWords()
   const texts = useReplyTexts()
   const choices = useChoiceTexts(groupOf(post) !== undefined)
-  const change = useChangeRules(post)
+  const change = useSaveRules(post)
   const { replyPolicy: current = "everybody" } = rulesOf(post)
-  const save = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const replyPolicy = new FormData(event.currentTarget).get("reply-policy")
-    change(words.saved, "PUT", `/api/v1/statuses/${post.id}/interaction_policy`, { replyPolicy })
-    onClose()
-  }
+  const save = (form: FormData): Promise<void> =>
+    change(words.saved, "PUT", `/api/v1/statuses/${post.id}/interaction_policy`, {
+      replyPolicy: form.get("reply-policy")
+    })
   return (
-    <form className="dialog-body" onSubmit={save}>
+    <KeptForm name={`reply-policy/${post.id}`} className="dialog-body" save={save} onSaved={onClose} onCancel={onClose}>
       <fieldset className="field">
         <legend className="hidden">{texts.policy}</legend>
         {policies.map((policy) => (
@@ -57,11 +61,8 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
         ))}
       </fieldset>
       <p className="quiet">{texts.hint}</p>
-      <p className="form-actions">
-        <button className="button button-main">{words.save}</button>
-        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-      </p>
-    </form>
+      <Submit action={words.save} />
+    </KeptForm>
   )
 }
 

@@ -10,8 +10,8 @@ import { useWords } from "../words/Words.ts"
 
 export interface OwnersOptions {
   readonly query: UseQueryResult<ServerSettings>
-  /** Says "Saved", or why the server refused. */
-  readonly save: (change: Partial<Options>) => Promise<void>
+  /** Says "Saved", or why the server refused. Resolves to whether it has saved. */
+  readonly save: (change: Partial<Options>) => Promise<boolean>
 }
 
 export const useOptions = (): OwnersOptions => {
@@ -28,6 +28,9 @@ export const useOptions = (): OwnersOptions => {
   return {
     query: useQuery(settings),
     save: (change) =>
-      call("PATCH", "settings", change).then(show(change), (error: unknown) => void say(explainFailure(error, words)))
+      call("PATCH", "settings", change).then(show(change)).then(
+        () => true,
+        (error: unknown) => (say(explainFailure(error, words)), false)
+      )
   }
 }

@@ -6,6 +6,7 @@ import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { PasswordField } from "../settings/account/PasswordField.tsx"
 import { useConfirmed } from "../settings/account/useConfirmed.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { isolated } from "../words/Grammar.ts"
 import { useWords } from "../words/Words.ts"
 import { TextField } from "./Parts.tsx"
@@ -16,10 +17,11 @@ export const Email = (): ReactNode => {
   const { email: texts } = useSignUpTexts()
   const call = useOwnAccount()
   const { data } = useQuery({ queryKey: ["own account", "email"], queryFn: () => call("GET", "/email") })
-  const { isSending, problems, submit } = useConfirmed("/email", (form) => {
-    form.reset()
-    say(words.saved)
-  }, { ERR_BLOCKED: texts.blocked, ERR_INVALID: texts.invalid, ERR_TAKEN: texts.taken })
+  const { problems, save } = useConfirmed("/email", {
+    ERR_BLOCKED: texts.blocked,
+    ERR_INVALID: texts.invalid,
+    ERR_TAKEN: texts.taken
+  })
   const cancel = (): void => void call("DELETE", "/email").catch((error: unknown) => say(explainFailure(error, words)))
   return (
     <section className="setting">
@@ -35,14 +37,12 @@ export const Email = (): ReactNode => {
           <button type="button" className="button" onClick={cancel}>{texts.cancel}</button>
         </>
       )}
-      <form className="form account-form" onSubmit={submit}>
+      <KeptForm name="email" className="form account-form" clears save={save} onSaved={() => say(words.saved)}>
         <TextField label={texts.next} name="email" type="email" dir="ltr" autoComplete="email" required />
         {problems["email"] !== undefined && <p className="field-error" role="alert">{problems["email"]}</p>}
         <PasswordField name="password" label={texts.password} problem={problems["password"]} />
-        <div>
-          <button type="submit" className="button" disabled={isSending}>{texts.change}</button>
-        </div>
-      </form>
+        <Submit action={texts.change} className="button" />
+      </KeptForm>
     </section>
   )
 }

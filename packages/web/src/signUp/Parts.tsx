@@ -1,9 +1,10 @@
 /** What the lists of invitations, applications and blocks share. */
 import "../styles/signUp.css"
-import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type ComponentProps, type ReactNode, useId } from "react"
 import { type SendChange, useAdmin } from "../api/Admin.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useLocale, useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
@@ -32,25 +33,14 @@ interface AddFormProps {
 /** Posts its fields to `path`. */
 export const AddForm = ({ action, children, hint, path }: AddFormProps): ReactNode => {
   const change = useChange()
-  const [isSending, setSending] = useState(false)
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
-    setSending(true)
-    void change("POST", path, fieldsOf(new FormData(form))).then((isDone) => {
-      if (isDone) form.reset()
-      setSending(false)
-    })
-  }
+
   return (
     <section className="setting">
       <p className="quiet">{hint}</p>
-      <form className="form" onSubmit={submit}>
+      <KeptForm name={path} clears save={(fields) => change("POST", path, fieldsOf(fields))}>
         {children}
-        <p className="form-actions">
-          <button className="button button-main" disabled={isSending}>{action}</button>
-        </p>
-      </form>
+        <Submit action={action} />
+      </KeptForm>
     </section>
   )
 }

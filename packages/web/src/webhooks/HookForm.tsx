@@ -51,10 +51,15 @@ export const NewHook = ({ close }: { readonly close: () => void }): ReactNode =>
     setMade((await change("POST", "webhooks", { ...choicesOf(fields), private: isPrivate })).data)
   return made !== undefined ? <NewSecret secret={made.secret} close={close} /> : (
     <div className="dialog-body">
-      <Form action={texts.add} save={save}>
+      <Form name="webhooks" action={texts.add} save={save}>
         <Fields isPrivate={isPrivate}>
           <label className="choice">
-            <input type="checkbox" checked={isPrivate} onChange={(event) => setPrivate(event.target.checked)} />
+            <input
+              type="checkbox"
+              name="private"
+              checked={isPrivate}
+              onChange={(event) => setPrivate(event.target.checked)}
+            />
             <span>
               {texts.isPrivate}
               <span className="field-hint">{texts.isPrivateHint}</span>
@@ -74,7 +79,7 @@ export const EditHook = ({ close, hook }: { readonly close: () => void; readonly
     change("PATCH", `webhooks/${hook.id}`, { ...choicesOf(fields), enabled: fields.has("enabled") })
   return (
     <div className="dialog-body">
-      <Form action={words.save} save={save} onSaved={close}>
+      <Form name={`webhooks/${hook.id}`} action={words.save} save={save} onSaved={close}>
         <Fields hook={hook} isPrivate={hook.private}>
           <label className="choice">
             <input type="checkbox" name="enabled" defaultChecked={hook.enabled} />

@@ -1,11 +1,12 @@
 /** The steps of the page that welcomes a new member. */
-import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "react"
+import { type ReactNode, useEffect, useRef, useState } from "react"
 import { PictureField } from "../media/PictureDrop.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { openCropEditor } from "../settings/ProfilePictures.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
+import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useWords } from "../words/Words.ts"
 import { FirstPeople } from "./FirstPeople.tsx"
 
@@ -33,11 +34,11 @@ const useSaving = () => {
   const saveOwn = useSaveOwn()
   const [isSaving, setSaving] = useState(false)
   const [reason, setReason] = useState<string>()
-  const save = (change: OwnChange, onSaved?: () => void): void => {
+  const save = (change: OwnChange): void => {
     setSaving(true)
     setReason(undefined)
     saveOwn(change)
-      .then(onSaved, (error: unknown) => setReason(explainFailure(error, words)))
+      .catch((error: unknown) => setReason(explainFailure(error, words)))
       .finally(() => setSaving(false))
   }
   return { save, isSaving, problem: reason !== undefined && <p className="field-error" role="alert">{reason}</p> }
@@ -46,15 +47,13 @@ const useSaving = () => {
 export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
   const words = useWords()
   const texts = words.setup.firstSteps
-  const { isSaving, problem, save } = useSaving()
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const displayName = String(new FormData(event.currentTarget).get("name")).trim()
-    if (displayName === own.displayName) onNext()
-    else save({ displayName }, onNext)
+  const saveOwn = useSaveOwn()
+  const save = async (form: FormData): Promise<void> => {
+    const displayName = String(form.get("name")).trim()
+    if (displayName !== own.displayName) await saveOwn({ displayName })
   }
   return (
-    <form className="first-step" onSubmit={submit}>
+    <KeptForm name="first-name" className="first-step" save={save} onSaved={onNext}>
       <Heading title={texts.name} hint={texts.nameHint(`@${own.acct}`)} />
       <div className="field">
         <label htmlFor="first-name">{preferencesOf(words).profile.name}</label>
@@ -67,11 +66,8 @@ export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
           autoComplete="name"
         />
       </div>
-      {problem}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{texts.next}</button>
-      </p>
-    </form>
+      <Submit action={texts.next} />
+    </KeptForm>
   )
 }
 

@@ -20,6 +20,7 @@ import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { DraftQuote, useQuoteVisibility } from "../quotes/DraftQuote.tsx"
 import { randomKey } from "../RandomKey.ts"
+import { Outdated } from "../unsent/Outdated.tsx"
 import { useWords, type Words } from "../words/Words.ts"
 import { AudienceChoices } from "./AudienceChoices.tsx"
 import { LanguageChoice, TimeField } from "./Choices.tsx"
@@ -80,7 +81,12 @@ export const Composer = (
   const isPublished = target.edit !== undefined
   const defaults = useDefaults(parent)
   const [start] = useState<Draft>({ defaultVisibility: defaults.visibility, ...given })
-  const { discard, draft, hasNoRoom, isRestored, update: updateDraft, wasAttempted } = useDraft(draftKey, start)
+  const isEdit = isPublished || target.scheduled !== undefined
+  const { discard, draft, hasNoRoom, isOutdated, isRestored, update: updateDraft, wasAttempted } = useDraft(
+    draftKey,
+    start,
+    isEdit
+  )
   const { isSending, problem, question, send } = useSend(target, draftKey, address, onSent)
   const update = (change: (draft: Draft) => Draft): void => {
     question?.onCancel()
@@ -89,11 +95,11 @@ export const Composer = (
   const change = (changes: Partial<Draft>): void => update((current) => ({ ...current, ...changes }))
   // The pictures of a published post count as gone.
   const mayBeGone = isRestored && !isPublished && !wasAttempted
-  const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
+  const pictures = usePictures({ draftKey, draft, update, token: me.token, limits, mayBeGone })
   // A published post may have been narrowed since a restored draft was saved.
   const chosen = isPublished ? { ...draft, visibility: start.visibility } : draft
   const audience = useAudience(withDefaults(chosen, defaults, isTargetGone), parent, isPublished ? start : undefined)
-  // The scheduled post may have been moved since a restored draft was saved.
+  // The scheduled post may be gone since a restored draft was saved.
   const whole: Draft = { ...useQuoteVisibility(audience.draft), dueAt: start.dueAt }
   const parts = partsOf(whole)
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
@@ -188,6 +194,7 @@ export const Composer = (
             <button type="button" className="button-quiet" onClick={startAgain}>{words.discard}</button>
           </p>
         )}
+        {isOutdated && <Outdated className="notice" />}
         {parent !== undefined && !isInline && <Parent post={parent} />}
         {publishedCount > 0 && <output className="restored quiet">{threads.continues(publishedCount)}</output>}
         {parts.map((part, i) => (
@@ -237,7 +244,7 @@ export const Composer = (
           isUploading={pictures.uploadsOf(current).length > 0}
           onChange={changeOne(current)}
           onSchedule={(scheduledAt) => change({ scheduledAt })}
-          onAddPart={isPublished || target.scheduled !== undefined ? undefined : add}
+          onAddPart={isEdit ? undefined : add}
           onFiles={addFiles}
         >
           {isInline && button}

@@ -102,7 +102,7 @@ const Row = ({ written }: { readonly written: Written }): ReactNode => {
           dangerouslySetInnerHTML={{ __html: withEmoji(content, emojis) }}
         />
       </div>
-      <EditButton save={(fields) => change("PATCH", path, paramsOf(fields))}>
+      <EditButton name={path} save={(fields) => change("PATCH", path, paramsOf(fields))}>
         <Fields written={written} />
       </EditButton>
       <DeleteButton path={path} question={texts.confirm} />
@@ -116,7 +116,12 @@ export default function AnnouncementsSection(): ReactNode {
   return (
     <>
       <section className="setting">
-        <Form action={texts.add} save={(fields) => change("POST", "announcements", paramsOf(fields))}>
+        <Form
+          name="announcements"
+          clears
+          action={texts.add}
+          save={(fields) => change("POST", "announcements", paramsOf(fields))}
+        >
           <Fields />
         </Form>
       </section>

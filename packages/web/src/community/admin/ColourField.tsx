@@ -1,6 +1,7 @@
 /** Chooses the accent colour from a palette or by its code, and shows it in both themes. */
 import { shadesOf } from "@rookery/domain/community/Accent"
-import { type CSSProperties, type ReactNode, useId, useState } from "react"
+import { type CSSProperties, type ReactNode, useId, useRef, useState } from "react"
+import { fill } from "../../unsent/Fields.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
 import { community } from "../../words/en/community.ts"
@@ -31,6 +32,7 @@ export const ColourField = ({ saved }: { readonly saved: string }): ReactNode =>
   const id = useId()
   const first = saved || palette[0][1]
   const [typed, setTyped] = useState(first)
+  const code = useRef<HTMLInputElement>(null)
   const colour = colourOf(typed)
   const sample = (theme: "dark" | "light"): ReactNode => {
     const style = { colorScheme: theme, "--accent": shadesOf(colour ?? first, theme).accent } as CSSProperties
@@ -50,21 +52,24 @@ export const ColourField = ({ saved }: { readonly saved: string }): ReactNode =>
             key={name}
             type="radio"
             name="swatch"
+            data-not-kept
             aria-label={texts.names[name]}
             title={texts.names[name]}
             style={{ background: value }}
             checked={colour === value}
-            onChange={() => setTyped(value)}
+            onChange={() => fill(code.current!, value)}
           />
         ))}
       </fieldset>
       <div className="field">
         <label htmlFor={id}>{texts.code}</label>
         <input
+          ref={code}
           id={id}
+          name="code"
           className="input colour-code"
           dir="ltr"
-          value={typed}
+          defaultValue={first}
           placeholder={palette[0][1]}
           required
           autoComplete="off"

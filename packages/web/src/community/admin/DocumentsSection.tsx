@@ -24,7 +24,7 @@ const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: Re
   const path = `documents/${kind}`
   return (
     <>
-      <Form action={texts.publish} save={(fields) => change("POST", path, Object.fromEntries(fields))}>
+      <Form name={path} action={texts.publish} save={(fields) => change("POST", path, Object.fromEntries(fields))}>
         <MarkdownField key={newest?.updatedAt} kind="document" label={texts[kind]} defaultValue={newest?.text} />
         {kind !== "about" && (
           <div className="field-row">

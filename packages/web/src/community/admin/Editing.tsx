@@ -1,7 +1,7 @@
 /** What the staff's sections for the community share. */
 import "../../styles/community.css"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type ReactNode, useId } from "react"
 import { type AdminResult, type CallAdmin, useAdmin } from "../../api/Admin.ts"
 import { whenFresh } from "../../api/Reloading.ts"
 import { ask } from "../../parts/Ask.tsx"
@@ -9,6 +9,7 @@ import { openDialog } from "../../parts/Dialogs.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Icon, type IconName } from "../../parts/Icon.tsx"
 import { say } from "../../parts/Messages.tsx"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { community } from "../../words/en/community.ts"
 import { useWords } from "../../words/Words.ts"
@@ -33,6 +34,9 @@ export const useChange = (): CallAdmin => {
 }
 
 interface FormProps {
+  /** As in `KeptForm`. */
+  readonly name: string
+  readonly clears?: boolean
   /** The text of the button. */
   readonly action: string
   readonly save: (fields: FormData) => Promise<unknown>
@@ -40,32 +44,14 @@ interface FormProps {
   readonly children: ReactNode
 }
 
-/** Keeps what was typed if the server refuses it, and says why. */
-export const Form = ({ action, children, onSaved, save }: FormProps): ReactNode => {
+/** A form with one button, which says "Saved". */
+export const Form = ({ action, children, clears = false, name, onSaved, save }: FormProps): ReactNode => {
   const words = useWords()
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
-    const done = (): void => {
-      form.reset()
-      onSaved?.()
-      say(words.saved)
-    }
-    setSaving(true)
-    setProblem(undefined)
-    save(new FormData(form)).then(done, (error: unknown) => setProblem(explainFailure(error, words)))
-      .finally(() => setSaving(false))
-  }
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm name={name} clears={clears} save={save} onSaved={() => (onSaved?.(), say(words.saved))}>
       {children}
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{action}</button>
-      </p>
-    </form>
+      <Submit action={action} />
+    </KeptForm>
   )
 }
 
@@ -113,13 +99,13 @@ export const useSayProblem = (): (error: unknown) => void => {
 }
 
 /** Opens a form with the fields in a dialog. */
-export const EditButton = ({ children, save }: Pick<FormProps, "children" | "save">): ReactNode => {
+export const EditButton = ({ children, name, save }: Pick<FormProps, "children" | "name" | "save">): ReactNode => {
   const words = useWords()
   const { edit } = useTexts("community", community)
   const open = (): void =>
     openDialog(edit, (close) => (
       <div className="dialog-body">
-        <Form action={words.save} save={save} onSaved={close}>{children}</Form>
+        <Form name={name} action={words.save} save={save} onSaved={close}>{children}</Form>
       </div>
     ))
   return <Tool icon="pencil" label={edit} onClick={open} />

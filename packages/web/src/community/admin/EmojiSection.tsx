@@ -23,7 +23,7 @@ const Row = ({ emoji: { category, shortcode, staticUrl, visibleInPicker } }: { r
         <bdi>:{shortcode}:</bdi>
         {!visibleInPicker && <p className="quiet">{texts.hidden}</p>}
       </div>
-      <EditButton save={save}>
+      <EditButton name={path} save={save}>
         <Field name="category" label={texts.category} defaultValue={category ?? ""} />
         <label className="choice">
           <input type="checkbox" name="offered" defaultChecked={visibleInPicker} />

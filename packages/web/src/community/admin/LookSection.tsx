@@ -50,7 +50,12 @@ export default function LookSection(): ReactNode {
       <Loaded query={query}>
         {({ accentColor }) => (
           <Panel title={texts.colour} hint={texts.colourHint}>
-            <Form action={words.save} save={(fields) => setColour(fields.get("colour"))} onSaved={reloadTheme}>
+            <Form
+              name="colour"
+              action={words.save}
+              save={(fields) => setColour(fields.get("colour"))}
+              onSaved={reloadTheme}
+            >
               <ColourField key={accentColor} saved={accentColor} />
             </Form>
             {accentColor !== "" && (

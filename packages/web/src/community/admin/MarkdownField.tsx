@@ -2,7 +2,7 @@
 import boldIcon from "@phosphor-icons/core/assets/regular/text-b.svg?raw"
 import italicIcon from "@phosphor-icons/core/assets/regular/text-italic.svg?raw"
 import { keepPreviousData, useQuery } from "@tanstack/react-query"
-import { type ReactNode, useEffect, useId, useRef, useState } from "react"
+import { type ReactNode, useId, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { insert } from "../../fields/Insert.ts"
 import { useSettled } from "../../fields/useSettled.ts"
@@ -61,12 +61,7 @@ export const MarkdownField = ({ defaultValue = "", kind, label }: MarkdownFieldP
   const id = useId()
   const box = useRef<HTMLTextAreaElement>(null)
   const [text, setText] = useState(defaultValue)
-  useEffect(() => {
-    const form = box.current!.form!
-    const reset = (): void => setText(defaultValue)
-    form.addEventListener("reset", reset)
-    return () => form.removeEventListener("reset", reset)
-  }, [defaultValue])
+
   const apply = (format: Format): void => {
     const field = box.current!
     const { caret, from, text: replacement, to } = formatted(

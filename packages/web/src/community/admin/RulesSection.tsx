@@ -39,7 +39,7 @@ const Row = ({ position, rule }: { readonly position: number; readonly rule: Rul
           <Drawing svg={arrowUp} />
         </button>
       )}
-      <EditButton save={(fields) => change("PATCH", path, Object.fromEntries(fields))}>
+      <EditButton name={path} save={(fields) => change("PATCH", path, Object.fromEntries(fields))}>
         <Fields rule={rule} />
       </EditButton>
       <DeleteButton path={path} question={texts.confirm} />
@@ -56,7 +56,12 @@ export default function RulesSection(): ReactNode {
       title={texts.add}
       form={
         <section className="setting">
-          <Form action={texts.add} save={(fields) => change("POST", "rules", Object.fromEntries(fields))}>
+          <Form
+            name="rules"
+            clears
+            action={texts.add}
+            save={(fields) => change("POST", "rules", Object.fromEntries(fields))}
+          >
             <Fields />
           </Form>
         </section>

@@ -79,6 +79,7 @@ const Tools = ({ actions, found, onChange, readAll, selection }: ToolsProps): Re
               title: texts.actions[action](ids.size),
               hint: [texts.hints[action], admittedNote].filter(Boolean).join(" "),
               path: "batches",
+              name: `batches/${action}`,
               fields: { action, accountIds: [...ids].join() },
               isDangerous: action === "suspend" || action === "reject",
               onDone

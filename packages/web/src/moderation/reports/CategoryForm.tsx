@@ -1,10 +1,11 @@
 /** Changes the category of a report, and the rules that it cites. */
 import { categories } from "@rookery/domain/moderation/Moderation"
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import { type ReactNode, useState } from "react"
 import type { ModeratedReport } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
@@ -25,27 +26,27 @@ export const CategoryForm = ({ onClose, report }: CategoryFormProps): ReactNode 
   const rules = [...inForce, ...report.rules.filter(({ id }) => !inForce.some((rule) => rule.id === id))]
   const [category, setCategory] = useState(report.category)
   const [chosen, setChosen] = useState<ReadonlyArray<string>>(report.rules.map(({ id }) => id))
-  const save = (event: SubmitEvent): void => {
-    event.preventDefault()
-    void change("PATCH", `reports/${report.id}`, { category, ruleIds: category === "violation" ? chosen : [] })
-      .then((isDone) => isDone && onClose())
-  }
+  const save = (): Promise<boolean> =>
+    change("PATCH", `reports/${report.id}`, { category, ruleIds: category === "violation" ? chosen : [] })
   return (
-    <form className="dialog-body" onSubmit={save}>
+    <KeptForm name={`reports/${report.id}`} className="dialog-body" save={save} onSaved={onClose} onCancel={onClose}>
       <fieldset className="field">
         <legend>{texts.category}</legend>
         {categories.filter((one) => one !== "violation" || rules.length > 0).map((one) => (
           <label key={one} className="choice">
-            <input type="radio" name="category" checked={category === one} onChange={() => setCategory(one)} />
+            <input
+              type="radio"
+              name="category"
+              value={one}
+              checked={category === one}
+              onChange={() => setCategory(one)}
+            />
             <span>{moderationOf(words).categories[one]}</span>
           </label>
         ))}
       </fieldset>
       {category === "violation" && <RuleChoices rules={rules} chosen={chosen} onChange={setChosen} />}
-      <p className="form-actions">
-        <button className="button button-main">{words.save}</button>
-        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-      </p>
-    </form>
+      <Submit action={words.save} />
+    </KeptForm>
   )
 }

@@ -1,13 +1,14 @@
 /** What moderators tell each other about a report. */
 import { commentMax } from "@rookery/domain/moderation/Moderation"
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { ReactNode } from "react"
 import { type ModeratedReport, useAdmin } from "../../api/Admin.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { limitedTo } from "../../LimitedTo.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { Time } from "../../parts/Time.tsx"
 import { nameOf } from "../../posts/Addresses.ts"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
@@ -17,26 +18,15 @@ import { notesQuery, useChange } from "./Queries.ts"
 const NoteForm = ({ path }: { readonly path: string }): ReactNode => {
   const texts = useTexts("reports", reports)
   const change = useChange()
-  const [isSending, setSending] = useState(false)
-  const add = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
-    setSending(true)
-    void change("POST", path, { text: new FormData(form).get("text") }).then((isDone) => {
-      if (isDone) form.reset()
-      setSending(false)
-    })
-  }
+
   return (
-    <form className="form" onSubmit={add}>
+    <KeptForm name={path} clears save={(form) => change("POST", path, { text: form.get("text") })}>
       <div className="field">
         <label htmlFor={path}>{texts.newNote}</label>
         <textarea id={path} className="input" name="text" required {...limitedTo(commentMax)} dir="auto" />
       </div>
-      <p className="form-actions">
-        <button className="button" disabled={isSending}>{texts.addNote}</button>
-      </p>
-    </form>
+      <Submit action={texts.addNote} className="button" />
+    </KeptForm>
   )
 }
 

@@ -1,14 +1,13 @@
 /** Reports a person to the moderators, in three short steps: why, which posts, and a comment. */
 import { commentMax } from "@rookery/domain/moderation/Moderation"
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import { type ReactNode, useState } from "react"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { recentPostsQuery } from "../../api/PeopleQueries.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { limitedTo } from "../../LimitedTo.ts"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../../parts/Focus.ts"
 import { say } from "../../parts/Messages.tsx"
 import { Time } from "../../parts/Time.tsx"
@@ -18,6 +17,7 @@ import { excerpt } from "../../posts/PlainText.ts"
 import { textlessLabel } from "../../posts/Textless.ts"
 import type { PersonDialogProps } from "../../relations/BlockDialog.tsx"
 import { useChangeRelation } from "../../relations/useRelation.ts"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
@@ -39,7 +39,7 @@ const PostChoice = (
   const words = useWords()
   return (
     <label className="choice">
-      <input type="checkbox" checked={isChosen} onChange={onChange} />
+      <input type="checkbox" name="post" value={post.id} checked={isChosen} onChange={onChange} />
       <span dir={directionOfHtml(post.spoilerText || post.content)}>
         {post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words)}
         <span className="field-hint">
@@ -94,7 +94,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const rules = useQuery(instanceQuery(api)).data?.rules ?? []
   const [ruleIds, setRuleIds] = useState<ReadonlyArray<string>>([])
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(first === undefined ? [] : [first.id]))
-  const [isSending, setSending] = useState(false)
+
   const { data: recent = [], isPending } = useQuery(recentPostsQuery(api, account.id))
   const posts = first === undefined ? recent : [first, ...recent.filter(({ id }) => id !== first.id)]
   const mayHavePosts = isPending || posts.length > 0
@@ -105,8 +105,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const isForGroup = places.size === 1 && !places.has(undefined)
   const toggle = (id: string) => (): void =>
     setChosen(chosen.has(id) ? new Set([...chosen].filter((one) => one !== id)) : new Set([...chosen, id]))
-  const send = (comment: string): void => {
-    setSending(true)
+  const send = (comment: string) =>
     api.v1.reports.create({
       accountId: account.id,
       statusIds: [...chosen],
@@ -114,17 +113,20 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
       ruleIds: category === "violation" ? [...ruleIds] : [],
       ...(category === undefined ? {} : { category })
     })
-      .then(() => setStep("sent"), (error: unknown) => say(explainFailure(error, words)))
-      .finally(() => setSending(false))
-  }
-  const next = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    if (step === "why") setStep(mayHavePosts ? "posts" : "comment")
-    else if (step === "posts") setStep("comment")
-    else send(String(new FormData(event.currentTarget).get("comment")))
+
+  const next = (form: FormData): PromiseLike<unknown> | false => {
+    if (step === "comment") return send(String(form.get("comment")))
+    setStep(step === "why" && mayHavePosts ? "posts" : "comment")
+    return false
   }
   return (
-    <form className="dialog-body" onSubmit={next}>
+    <KeptForm
+      name={`report/${account.id}/${first?.id ?? ""}`}
+      className="dialog-body"
+      save={next}
+      onSaved={() => setStep("sent")}
+      onCancel={step === "why" ? onClose : undefined}
+    >
       {step === "why" && (
         <fieldset className="field">
           <legend>{texts.reportWhy}</legend>
@@ -133,6 +135,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
               <input
                 type="radio"
                 name="category"
+                value={reason}
                 required
                 checked={category === reason}
                 onChange={() => setCategory(reason)}
@@ -175,22 +178,17 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
           <p id="report-readers" className="field-hint">{more.readByStaff} {isForGroup && more.readInGroup}</p>
         </div>
       )}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSending}>
-          {step === "comment" ? texts.reportSend : texts.reportNext}
-        </button>
-        {step === "why"
-          ? <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-          : (
-            <button
-              type="button"
-              className="button"
-              onClick={() => setStep(step === "comment" && mayHavePosts ? "posts" : "why")}
-            >
-              {words.back}
-            </button>
-          )}
-      </p>
-    </form>
+      <Submit action={step === "comment" ? texts.reportSend : texts.reportNext}>
+        {step !== "why" && (
+          <button
+            type="button"
+            className="button"
+            onClick={() => setStep(step === "comment" && mayHavePosts ? "posts" : "why")}
+          >
+            {words.back}
+          </button>
+        )}
+      </Submit>
+    </KeptForm>
   )
 }

@@ -17,6 +17,8 @@ export const RuleChoices = ({ chosen, onChange, rules }: RuleChoicesProps): Reac
       <label key={id} className="choice">
         <input
           type="checkbox"
+          name="rule"
+          value={id}
           required={chosen.length === 0}
           checked={chosen.includes(id)}
           onChange={({ target }) => onChange(target.checked ? [...chosen, id] : chosen.filter((one) => one !== id))}

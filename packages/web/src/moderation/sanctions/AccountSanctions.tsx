@@ -36,6 +36,7 @@ const Actions = ({ account }: { readonly account: Entity<"AdminAccount"> }): Rea
   const isOwn = useMe()?.id === id
   const verbs = lifts.flatMap(([state, verb]) => account[state] && !isOwn && Roles.mayLift(own, role) ? [verb] : [])
   const deletion = {
+    name: `accounts/${id}/remove`,
     title: texts.deleteAccount,
     hint: texts.deleteAccountHint,
     isDangerous: true,
@@ -49,7 +50,11 @@ const Actions = ({ account }: { readonly account: Entity<"AdminAccount"> }): Rea
           {verbs.map((verb) => (
             <ActionButton
               key={verb}
-              action={{ title: texts.lift[verb], send: (reason) => actOn(api, id, verb, reason) }}
+              action={{
+                name: `accounts/${id}/${verb}`,
+                title: texts.lift[verb],
+                send: (reason) => actOn(api, id, verb, reason)
+              }}
             />
           ))}
           {suspended && Roles.isAtLeast(own, "admin") && Roles.maySanction(own, role) && (

@@ -1,8 +1,8 @@
 /** Changes a person's username, for admins. */
-import { type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type ReactNode, useId } from "react"
 import { useAdmin } from "../../api/Admin.ts"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useWords } from "../../words/Words.ts"
@@ -12,19 +12,12 @@ export const RenameForm = ({ id }: { readonly id: string }): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const call = useAdmin()
   const field = useId()
-  const [problem, setProblem] = useState<string>()
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    setProblem(undefined)
-    const form = new FormData(event.currentTarget)
+  const submit = (form: FormData): Promise<unknown> => {
     const username = String(form.get("username")).trim().replace(/^@/, "")
-    call("POST", `accounts/${id}/rename`, { username, redirect: form.has("redirect") }).then(
-      () => say(words.saved),
-      (error: Error) => setProblem(explainFailure(error, words))
-    )
+    return call("POST", `accounts/${id}/rename`, { username, redirect: form.has("redirect") })
   }
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm name={`accounts/${id}/rename`} save={submit} onSaved={() => say(words.saved)}>
       <div className="field">
         <label htmlFor={field}>{texts.newUsername}</label>
         <input
@@ -43,10 +36,7 @@ export const RenameForm = ({ id }: { readonly id: string }): ReactNode => {
         <input type="checkbox" name="redirect" defaultChecked />
         <span>{texts.redirectOldNames}</span>
       </label>
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button">{texts.rename}</button>
-      </p>
-    </form>
+      <Submit action={texts.rename} className="button" />
+    </KeptForm>
   )
 }

@@ -1,12 +1,12 @@
 /** Changes the role of an account, for those whose role allows it. */
 import * as Roles from "@rookery/domain/accounts/Roles"
-import { type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type ReactNode, useId } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { isMissing } from "../../api/Errors.ts"
 import { useMe } from "../../auth/Accounts.ts"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useWords } from "../../words/Words.ts"
@@ -24,7 +24,7 @@ export const RoleForm = (
   const own = useOwnRole()
   const me = useMe()
   const field = useId()
-  const [problem, setProblem] = useState<string>()
+
   const target = account !== undefined && account.id === me?.id ? "self" : account?.role ?? "none"
   const choices = Roles.all.filter((role) => Roles.mayAppoint(own, target, role) || role === account?.role)
   if (!Roles.mayAppoint(own, target, "none")) return null
@@ -33,15 +33,9 @@ export const RoleForm = (
     await call("PUT", `accounts/${id}/role`, { role: form.get("role") })
     say(words.saved)
   }
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    setProblem(undefined)
-    save(new FormData(event.currentTarget)).catch((error: Error) =>
-      setProblem(isMissing(error) ? moderationOf(words).noPeople : explainFailure(error, words))
-    )
-  }
+  const explain = (error: unknown): string | undefined => isMissing(error) ? moderationOf(words).noPeople : undefined
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm name={`role/${account?.id ?? ""}`} save={save} explain={explain}>
       {account === undefined && (
         <div className="field">
           <label htmlFor={`${field}-name`}>{texts.username}</label>
@@ -62,10 +56,7 @@ export const RoleForm = (
           ))}
         </select>
       </div>
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button">{texts.setRole}</button>
-      </p>
-    </form>
+      <Submit action={texts.setRole} className="button" />
+    </KeptForm>
   )
 }

@@ -2,13 +2,13 @@
 import "../../styles/sanctions.css"
 import { kinds, type SanctionKind, textMax } from "@rookery/domain/moderation/Sanctions"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import { type ReactNode, useState } from "react"
 import type { Account } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { removeAuthor } from "../../api/Cache.ts"
 import { limitedTo } from "../../LimitedTo.ts"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useLocale } from "../../words/Words.ts"
@@ -59,24 +59,20 @@ const RuleChoices = ({ cited }: { readonly cited: ReadonlyArray<string> }): Reac
 }
 
 export default function SanctionDialog({ account, grounds, onClose }: SanctionDialogProps): ReactNode {
-  const { code, words } = useLocale()
+  const { code } = useLocale()
   const texts = useTexts("sanctions", sanctions)
   const api = useApi()
   const queries = useQueryClient()
   const [kind, setKind] = useState<SanctionKind>("none")
   const [resolveChoice, setResolveChoice] = useState<boolean>()
   const resolveReports = resolveChoice ?? kind === "suspend"
-  const [isSending, setSending] = useState(false)
-  const [problem, setProblem] = useState<string>()
+
   const done = (): void => {
     onClose()
     say(texts.imposed(`@${account.acct}`))
     if (kind === "suspend") removeAuthor(queries, account.id)
   }
-  const send = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = new FormData(event.currentTarget)
-    setSending(true)
+  const send = (form: FormData): Promise<unknown> =>
     impose(api, account.id, {
       type: kind,
       text: String(form.get("text")),
@@ -85,16 +81,21 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
       resolveReports,
       statusIds: grounds.statusIds ?? [],
       ruleIds: form.getAll("rule").map(String)
-    }).then(done, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSending(false))
-  }
+    })
   const inDays = new Intl.NumberFormat(code, { style: "unit", unit: "day", unitDisplay: "long" })
   return (
-    <form className="dialog-body sanction-form" onSubmit={send}>
+    <KeptForm
+      name={`sanction/${account.id}/${grounds.id ?? grounds.statusIds?.[0] ?? ""}`}
+      className="dialog-body sanction-form"
+      save={send}
+      onSaved={done}
+      onCancel={onClose}
+    >
       <fieldset className="field">
         <legend>{texts.action}</legend>
         {kinds.map((one) => (
           <label key={one} className="choice">
-            <input type="radio" name="kind" checked={kind === one} onChange={() => setKind(one)} />
+            <input type="radio" name="kind" value={one} checked={kind === one} onChange={() => setKind(one)} />
             <span>
               {texts.impose[one]}
               <span className="field-hint">{texts.kinds[one].effect}</span>
@@ -118,17 +119,19 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
           <textarea id="sanction-text" className="input" name="text" dir="auto" {...limitedTo(textMax)} />
         </div>
         <label className="choice">
-          <input type="checkbox" checked={resolveReports} onChange={({ target }) => setResolveChoice(target.checked)} />
+          <input
+            type="checkbox"
+            name="resolve"
+            checked={resolveReports}
+            onChange={({ target }) => setResolveChoice(target.checked)}
+          />
           <span>{texts.resolveAll}</span>
         </label>
       </div>
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className={kind === "none" ? "button button-main" : "button button-destroy"} disabled={isSending}>
-          {texts.impose[kind]}
-        </button>
-        <button type="button" className="button" onClick={onClose}>{words.cancel}</button>
-      </p>
-    </form>
+      <Submit
+        action={texts.impose[kind]}
+        className={kind === "none" ? "button button-main" : "button button-destroy"}
+      />
+    </KeptForm>
   )
 }

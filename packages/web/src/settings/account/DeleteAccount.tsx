@@ -14,7 +14,8 @@ export const DeleteAccount = ({ warning }: { readonly warning?: string }): React
   const { passwords, removal } = preferencesOf(words).account
   const me = useMe()
   const [isOpen, setOpen] = useState(false)
-  const { isSending, problems, submit } = useConfirmed("/delete", () => {
+  const { isSending, problems, submitThen } = useConfirmed("/delete")
+  const submit = submitThen(() => {
     say(removal.done)
     navigate("/")
     if (me !== undefined) removeWithDrafts(me.id)

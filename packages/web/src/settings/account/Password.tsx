@@ -14,7 +14,8 @@ export const Password = (): ReactNode => {
   const me = useMe()
   const call = useOwnAccount()
   const { data: account } = useQuery({ queryKey: ["own account"], queryFn: () => call("GET", "") })
-  const { isSending, problems, submit } = useConfirmed("/password", (form) => {
+  const { isSending, problems, submitThen } = useConfirmed("/password")
+  const submit = submitThen((form) => {
     form.reset()
     say(passwords.changed)
   })

@@ -24,26 +24,31 @@ const problemsOf = (error: Refused, words: Words, more: Problems): Problems => {
   )
 }
 
-/** Posts the fields of a form to `path`, and calls `onDone` after success. `texts` explains further codes of errors. */
+/** Posts the fields of a form to `path`. `texts` explains further codes of errors. */
 export const useConfirmed = (
   path: "/delete" | "/email" | "/password",
-  onDone: (form: HTMLFormElement) => void,
   texts: Problems = {}
 ) => {
   const words = useWords()
   const call = useOwnAccount()
   const [problems, setProblems] = useState<Problems>({})
   const [isSending, setSending] = useState(false)
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
+  /** Resolves to whether the server has accepted the fields. */
+  const save = (fields: FormData): Promise<boolean> => {
     setSending(true)
     setProblems({})
-    call("POST", path, Object.fromEntries(new FormData(form))).then(() => onDone(form), (error: unknown) => {
+    return call("POST", path, Object.fromEntries(fields)).then(() => true, (error: unknown) => {
       const found = error instanceof Refused ? problemsOf(error, words, texts) : {}
       if (Object.keys(found).length > 0) setProblems(found)
       else say(explainFailure(error, words))
+      return false
     }).finally(() => setSending(false))
   }
-  return { isSending, problems, submit }
+  /** For a form that has only passwords, and so keeps nothing. */
+  const submitThen = (onDone: (form: HTMLFormElement) => void) => (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const form = event.currentTarget
+    void save(new FormData(form)).then((isDone) => isDone && onDone(form))
+  }
+  return { isSending, problems, save, submitThen }
 }

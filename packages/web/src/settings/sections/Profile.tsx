@@ -1,38 +1,30 @@
 /** What others see of the person: name, text, pictures, fields and hashtags. */
 import { profileFieldsMax } from "@rookery/domain/Limits"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { ReactNode } from "react"
 import { FeaturedTags } from "../../hashtags/FeaturedTags.tsx"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { pathOfAccount } from "../../posts/Addresses.ts"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useWords } from "../../words/Words.ts"
 import { ProfilePictures } from "../ProfilePictures.tsx"
 import { preferencesOf } from "../Texts.ts"
-import { type OwnAccount, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
+import { type OwnAccount, type OwnChange, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 
 interface Field {
   readonly name: string
   readonly value: string
 }
 
-interface FieldsProps {
-  readonly fields: ReadonlyArray<Field>
-  readonly onChange: (fields: Array<Field>) => void
-}
+const rows = Array.from({ length: profileFieldsMax }, (_, i) => i)
 
-const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
+const Fields = ({ fields }: { readonly fields: ReadonlyArray<Field> }): ReactNode => {
   const texts = preferencesOf(useWords()).profile
-  const rows = Array.from({ length: profileFieldsMax }, (_, i) => ({
-    name: fields[i]?.name ?? "",
-    value: fields[i]?.value ?? ""
-  }))
   const input = (i: number, part: keyof Field, label: string): ReactNode => (
     <input
       className="input"
-      name={`field-${part}`}
-      value={rows[i]![part]}
-      onChange={({ target }) => onChange(rows.with(i, { ...rows[i]!, [part]: target.value }))}
+      name={`field-${part}-${i}`}
+      defaultValue={fields[i]?.[part] ?? ""}
       aria-label={`${label} ${i + 1}`}
       placeholder={label}
       dir="auto"
@@ -43,7 +35,7 @@ const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
     <fieldset className="field">
       <legend>{texts.fields}</legend>
       <p className="field-hint">{texts.fieldsHint}</p>
-      {rows.map((_, i) => (
+      {rows.map((i) => (
         <div key={i} className="profile-field">
           {input(i, "name", texts.fieldName)}
           {input(i, "value", texts.fieldValue)}
@@ -53,12 +45,7 @@ const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
   )
 }
 
-interface WebsitesProps {
-  readonly domains: ReadonlyArray<string>
-  readonly onChange: (domains: Array<string>) => void
-}
-
-const Websites = ({ domains, onChange }: WebsitesProps): ReactNode => {
+const Websites = ({ domains }: { readonly domains: ReadonlyArray<string> }): ReactNode => {
   const texts = preferencesOf(useWords()).profile
   return (
     <div className="field">
@@ -71,41 +58,36 @@ const Websites = ({ domains, onChange }: WebsitesProps): ReactNode => {
         dir="ltr"
         placeholder="example.org"
         spellCheck={false}
-        value={domains.join("\n")}
-        onChange={({ target }) => onChange(target.value.split("\n"))}
+        name="websites"
+        defaultValue={domains.join("\n")}
       />
     </div>
   )
 }
 
-interface Edits {
-  readonly displayName?: string
-  readonly note?: string
-  readonly fieldsAttributes?: Array<Field>
-  readonly attributionDomains?: Array<string>
+/** Only what the person has changed. Another client may be changing the rest. */
+const editsOf = (form: FormData, isChanged: (name: string) => boolean): OwnChange => {
+  const text = (name: string): string => String(form.get(name))
+  const fields = rows.map((i) => ({ name: text(`field-name-${i}`), value: text(`field-value-${i}`) }))
+  return {
+    ...isChanged("name") && { displayName: text("name") },
+    ...isChanged("note") && { note: text("note") },
+    ...rows.some((i) => isChanged(`field-name-${i}`) || isChanged(`field-value-${i}`)) && { fieldsAttributes: fields },
+    ...isChanged("websites") && { attributionDomains: text("websites").split("\n") }
+  }
 }
 
-/** Keeps and sends only what the person has typed. The rest follows the server, where another client may change it. */
 const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
   const words = useWords()
   const texts = preferencesOf(words).profile
   const save = useSaveOwn()
-  const [edits, setEdits] = useState<Edits>({})
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
-  const edit = (change: Edits): void => setEdits({ ...edits, ...change })
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    setSaving(true)
-    setProblem(undefined)
-    save(edits).then(() => {
-      setEdits((now) => now === edits ? {} : now)
-      say(words.saved)
-    }, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSaving(false))
-  }
-  const { displayName = own.displayName, fieldsAttributes = own.source.fields, note = own.source.note } = edits
+
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm
+      name="profile"
+      save={(form, isChanged) => save(editsOf(form, isChanged))}
+      onSaved={() => say(words.saved)}
+    >
       <div className="field">
         <label htmlFor="profile-name">{texts.name}</label>
         <input
@@ -114,8 +96,7 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
           name="name"
           dir="auto"
           autoComplete="name"
-          value={displayName}
-          onChange={({ target }) => edit({ displayName: target.value })}
+          defaultValue={own.displayName}
         />
       </div>
       <div className="field">
@@ -125,21 +106,15 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
           className="input"
           name="note"
           dir="auto"
-          value={note}
-          onChange={({ target }) => edit({ note: target.value })}
+          defaultValue={own.source.note}
         />
       </div>
-      <Fields fields={fieldsAttributes} onChange={(fields) => edit({ fieldsAttributes: fields })} />
-      <Websites
-        domains={edits.attributionDomains ?? own.source.attributionDomains ?? []}
-        onChange={(attributionDomains) => edit({ attributionDomains })}
-      />
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+      <Fields fields={own.source.fields} />
+      <Websites domains={own.source.attributionDomains ?? []} />
+      <Submit action={words.save}>
         <a className="button" href={pathOfAccount(own)}>{texts.see}</a>
-      </p>
-    </form>
+      </Submit>
+    </KeptForm>
   )
 }
 

@@ -1,7 +1,7 @@
 /** The server's name, description, contact address and who may read it, for its owner. */
 import { lengthMax } from "@rookery/domain/instance/InstanceSettings"
 import { useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { ReactNode } from "react"
 import { Panel } from "../../admin/Panel.tsx"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import type { Answer } from "../../api/Api.ts"
@@ -10,10 +10,10 @@ import { instanceQuery } from "../../api/Queries.ts"
 import { FilesPanel } from "../../files/FilesPanel.tsx"
 import { WritingPanel } from "../../formatting/WritingPanel.tsx"
 import { serverOf } from "../../instance/ServerTexts.ts"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { Switch } from "../../parts/Switch.tsx"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
 import { forYou } from "../../words/en/forYou.ts"
@@ -61,8 +61,7 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
   const api = useApi()
   const call = useAdmin()
   const queries = useQueryClient()
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
+
   const show = ({ data: saved }: Answer<ServerSettings>): void => {
     const { contactEmail: email, description, title } = saved
     queries.setQueryData(serverSettingsQuery(call).queryKey, saved)
@@ -73,26 +72,15 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
     )
     say(words.saved)
   }
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    // Form data has no disabled fields.
-    const change = Object.fromEntries(new FormData(event.currentTarget))
-    setSaving(true)
-    setProblem(undefined)
-    call("PATCH", "settings", change)
-      .then(show, (error: unknown) => setProblem(explainFailure(error, words)))
-      .finally(() => setSaving(false))
-  }
+  // Form data has no disabled fields.
+  const save = (fields: FormData) => call("PATCH", "settings", Object.fromEntries(fields))
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm name="options/server" save={save} onSaved={show}>
       <Field settings={settings} name="title" label={texts.name} />
       <Field settings={settings} name="description" label={texts.description} hint={texts.descriptionHint} />
       <Field settings={settings} name="contactEmail" label={texts.contact} hint={texts.contactHint} />
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{words.save}</button>
-      </p>
-    </form>
+      <Submit action={words.save} />
+    </KeptForm>
   )
 }
 

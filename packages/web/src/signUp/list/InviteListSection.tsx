@@ -6,6 +6,8 @@ import { TableError } from "@rookery/domain/tables/Records"
 import { type ReactNode, type SubmitEvent, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { codeOf, explainFailure } from "../../parts/ExplainFailure.ts"
+import type { Keeper } from "../../unsent/Keeper.ts"
+import { useKept } from "../../unsent/useKept.tsx"
 import { useLocale } from "../../words/Words.ts"
 import { ExpiryField } from "../Parts.tsx"
 import { useSignUpTexts } from "../Texts.ts"
@@ -39,7 +41,7 @@ interface Progress {
   readonly isBusy?: boolean
 }
 
-const useList = () => {
+const useList = (send: Keeper["send"]) => {
   const { words } = useLocale()
   const { list: texts } = useSignUpTexts()
   const call = useAdmin()
@@ -56,6 +58,7 @@ const useList = () => {
   const submit = async (change: Partial<Draft>, terms?: object): Promise<void> => {
     const next = { ...latest.current, ...change }
     setDraft(latest.current = next)
+    const forget = send()
     let list: PeopleList.PeopleList | undefined
     try {
       list = listOf(next)
@@ -72,6 +75,7 @@ const useList = () => {
       })
       const outcome = { list, report: data, isSent: terms !== undefined }
       if (terms) {
+        forget(false)
         setProgress({ outcome })
       } else if (latest.current === next) setProgress({ list, outcome })
     } catch (error) {
@@ -88,7 +92,8 @@ const useList = () => {
 export default function InviteListSection(): ReactNode {
   const { code } = useLocale()
   const { list: texts } = useSignUpTexts()
-  const { draft, isBusy, list, outcome, problem, refuse, submit, type } = useList()
+  const { attach, onChange, restored, send: keptSend, warning } = useKept("invite-list")
+  const { draft, isBusy, list, outcome, problem, refuse, submit, type } = useList(keptSend)
   const send = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     void submit({}, { expiresIn: new FormData(event.currentTarget).get("expires_in"), locale: code })
@@ -96,9 +101,10 @@ export default function InviteListSection(): ReactNode {
   const hasMembers = outcome?.report.people.some((row) => row.problem === "member") === true
   return (
     <>
-      <section className="setting form">
+      <section ref={attach} className="setting form" onChange={onChange}>
         <p className="quiet">{texts.intro}</p>
-        <ListField text={draft.text} onType={type} onFile={(text) => void submit({ text })} onProblem={refuse}>
+        {restored}
+        <ListField onType={type} onFile={(text) => void submit({ text })} onProblem={refuse}>
           <button
             type="button"
             className={outcome === undefined ? "button button-main" : "button"}
@@ -108,6 +114,7 @@ export default function InviteListSection(): ReactNode {
             {texts.check}
           </button>
         </ListField>
+        {warning}
         {problem !== undefined && <p role="alert" className="field-error">{problem}</p>}
         {list !== undefined && (
           <>

@@ -1,8 +1,9 @@
 /** The text of a list of people. A file is put into the field, where a wrong encoding shows, and mistakes can be corrected. */
 import { makeDecoder, NotText } from "@rookery/domain/text/Encoding"
-import { type ReactNode, useId, useState } from "react"
+import { type ReactNode, useId, useRef, useState } from "react"
 import { defaultEncoding, EncodingField } from "../../transfer/EncodingField.tsx"
 import { useTransferTexts } from "../../transfer/Texts.ts"
+import { fill } from "../../unsent/Fields.ts"
 import { useWords } from "../../words/Words.ts"
 import { useSignUpTexts } from "../Texts.ts"
 
@@ -10,7 +11,6 @@ import { useSignUpTexts } from "../Texts.ts"
 const bytesMax = 2_000_000
 
 interface Props {
-  readonly text: string
   readonly onType: (text: string) => void
   readonly onFile: (text: string) => void
   readonly onProblem: (problem: string) => void
@@ -18,19 +18,21 @@ interface Props {
   readonly children: ReactNode
 }
 
-export const ListField = ({ children, onFile, onProblem, onType, text }: Props): ReactNode => {
+export const ListField = ({ children, onFile, onProblem, onType }: Props): ReactNode => {
   const { notDone } = useWords()
   const transfer = useTransferTexts()
   const { list: texts } = useSignUpTexts()
   const id = useId()
+  const field = useRef<HTMLTextAreaElement>(null)
   const [source, setSource] = useState<{ readonly file: File; readonly encoding: string }>()
   const open = async (file: File, encoding: string): Promise<void> => {
     setSource({ file, encoding })
     try {
       const isWhole = file.size <= bytesMax
       const decoded = makeDecoder(encoding)(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()), isWhole)
-      if (isWhole) onFile(decoded)
-      else onProblem(texts.tooLong)
+      if (!isWhole) return onProblem(texts.tooLong)
+      fill(field.current!, decoded)
+      onFile(decoded)
     } catch (error) {
       onProblem(error instanceof NotText ? transfer.unusable[error.isMarked ? "damaged" : "encoding"] : notDone)
     }
@@ -40,7 +42,9 @@ export const ListField = ({ children, onFile, onProblem, onType, text }: Props):
       <div className="field">
         <label htmlFor={id}>{texts.people}</label>
         <textarea
+          ref={field}
           id={id}
+          name="people"
           className="input"
           rows={7}
           wrap="off"
@@ -48,7 +52,6 @@ export const ListField = ({ children, onFile, onProblem, onType, text }: Props):
           spellCheck={false}
           autoCapitalize="none"
           placeholder={texts.example}
-          value={text}
           onChange={({ target }) => onType(target.value)}
         />
       </div>

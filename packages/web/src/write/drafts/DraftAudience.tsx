@@ -22,7 +22,11 @@ export const DraftAudience = ({ draft, target }: DraftAudienceProps): ReactNode 
   const parent = useQuery({ ...parentQuery(useApi(), useQueryClient(), reply), enabled: isId(reply) })
   const whole = withDefaults(draft, useDefaults(parent.data), isMissing(parent.error))
   // No text moves an edit or a chat's message into a group.
-  const audience = useAudience(whole, parent.data, query.has("edit") || query.has("to") ? draft : undefined)
+  const audience = useAudience(
+    whole,
+    parent.data,
+    ["edit", "chat", "to"].some((name) => query.has(name)) ? draft : undefined
+  )
   const { visibility } = useQuoteVisibility(audience.draft)
   return useHasSettings() && !parent.isLoading && <AudienceNote audience={audience} visibility={visibility!} />
 }

@@ -4,6 +4,8 @@ import { type ReactNode, useState } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { visibilityOf } from "../../audience/Visibility.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
+import { pathOfChat } from "../../conversations/Chats.ts"
+import * as Uploads from "../../media/Uploads.ts"
 import { notifiedOf } from "../../notifications/Texts.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
@@ -13,6 +15,8 @@ import { PageHeader } from "../../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../../parts/States.tsx"
 import { Time, useNow } from "../../parts/Time.tsx"
 import { directionOf } from "../../posts/Direction.ts"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
+import { keep } from "../../unsent/Shared.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { drafts as draftTexts } from "../../words/en/community/drafts.ts"
 import * as Times from "../../words/Times.ts"
@@ -22,7 +26,7 @@ import { empty } from "./Draft.ts"
 import { DraftAudience } from "./DraftAudience.tsx"
 import { DraftImage } from "./DraftImage.tsx"
 import { isTooSoon, localTime } from "./Schedule.ts"
-import { keyOf, list, remove } from "./StoredDrafts.ts"
+import { keyOf, list } from "./StoredDrafts.ts"
 import { partsOf } from "./ThreadParts.ts"
 
 interface RowProps {
@@ -47,15 +51,32 @@ const Row = ({ audience, children, pictures, problem, text, title }: RowProps): 
       {pictures.length > 0 && (
         <p className="draft-row-pictures">{pictures.map(({ id, url }) => <DraftImage key={id} id={id} url={url} />)}</p>
       )}
-      <p className="draft-row-buttons">{children}</p>
+      <div className="draft-row-buttons">{children}</div>
     </li>
   )
 }
 
-/** Drafts of messages have the target `to=` with the names of their recipients. */
-const addressOf = (target: string): string => {
-  if (target.startsWith("to=")) return `/conversations/@${target.slice("to=".length)}`
-  return target === "" ? "/write" : `/write?${target}`
+/** A chat's address has the names that its people have now. */
+const ChatLink = ({ ids }: { readonly ids: ReadonlyArray<string> }): ReactNode => {
+  const words = useWords().write
+  const api = useApi()
+  const { data: people, isError, refetch } = useQuery({
+    queryKey: ["people-of-draft", ids],
+    queryFn: async () => await api.v1.accounts.fetch({ id: ids }),
+    staleTime: 0
+  })
+  if (people === undefined) return isError && <Failed onRetry={() => void refetch()} />
+  // Without one of its people, it would be another chat.
+  return people.length === ids.length && <a className="button" href={pathOfChat(people)}>{words.continue}</a>
+}
+
+const ContinueLink = ({ target }: { readonly target: string }): ReactNode => {
+  const words = useWords().write
+  const query = new URLSearchParams(target)
+  if (query.has("chat")) return <ChatLink ids={query.get("chat")!.split(",")} />
+  // 0.11 stored the draft of a chat under the names of its people.
+  const address = query.has("to") ? `/conversations/@${query.get("to")}` : target === "" ? "/write" : `/write?${target}`
+  return <a className="button" href={address}>{words.continue}</a>
 }
 
 const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
@@ -64,7 +85,8 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
   const [drafts, setDrafts] = useState(() => list(localStorage, me.id))
   const discard = (target: string): void =>
     ask({ text: texts.discardQuestion, yes: words.delete, no: words.keep }, () => {
-      remove(localStorage, keyOf(me.id, target))
+      Uploads.removeAll(keyOf(me.id, target))
+      keep(keyOf(me.id, target), undefined)
       setDrafts(list(localStorage, me.id))
     })
   return (
@@ -77,15 +99,15 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
         </Empty>
       )}
       <ul>
-        {drafts.map(({ at, draft, target }) => (
+        {drafts.map(({ at, draft, target, waiting = [] }) => (
           <Row
             key={target}
             title={<Time at={new Date(at).toISOString()} />}
             audience={<DraftAudience draft={draft} target={target} />}
-            text={partsOf(draft).map(({ text }) => text).join("\n\n")}
-            pictures={partsOf(draft).flatMap(({ pictures }) => pictures)}
+            text={[...waiting, ...partsOf(draft)].map(({ text }) => text).join("\n\n")}
+            pictures={[...waiting, ...partsOf(draft)].flatMap(({ pictures }) => pictures)}
           >
-            <a className="button" href={addressOf(target)}>{words.continue}</a>
+            <ContinueLink target={target} />
             <button type="button" className="button button-danger" onClick={() => discard(target)}>
               {words.delete}
             </button>
@@ -100,27 +122,28 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
   const words = useWords()
   const api = useApi()
   const now = useNow()
-  const [time, setTime] = useState(() => localTime(Date.parse(post.scheduled_at)))
-  const save = (): void => {
-    api.v1.scheduledStatuses.$select(post.id).update({ scheduledAt: new Date(time).toISOString() }).then(
-      onDone,
-      (error: unknown) => say(explainFailure(error, words))
-    )
-  }
+  const due = localTime(Date.parse(post.scheduled_at))
+  const [time, setTime] = useState(due)
+  const save = () => api.v1.scheduledStatuses.$select(post.id).update({ scheduledAt: new Date(time).toISOString() })
   return (
-    <>
+    <KeptForm
+      name={`scheduled/${post.id}`}
+      className="draft-row-buttons"
+      save={save}
+      onSaved={onDone}
+      onCancel={onDone}
+    >
       <input
+        name="time"
         type="datetime-local"
         className="input"
         aria-label={words.write.time}
-        value={time}
+        defaultValue={due}
         min={localTime(now)}
         onChange={(event) => setTime(event.target.value)}
       />
-      <button type="button" className="button button-main" disabled={isTooSoon(time, now)} onClick={save}>
-        {words.write.save}
-      </button>
-    </>
+      <Submit action={words.write.save} isDisabled={isTooSoon(time, now)} />
+    </KeptForm>
   )
 }
 

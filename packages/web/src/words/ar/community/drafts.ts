@@ -1,6 +1,7 @@
 /** Texts of the page that lists drafts and scheduled posts. */
 export const drafts = {
   cancelQuestion: "حذف هذا المنشور؟ لن يُنشر.",
+  changedElsewhere: "تم تغيير هذا في مكان آخر بعد أن بدأت تعديله. سيحلّ الحفظ محلّ ذلك التغيير.",
   changeTime: "تغيير الوقت",
   discardQuestion: "حذف هذه المسودة؟",
   draftsEmpty: "لا توجد مسودات",

@@ -1,6 +1,7 @@
 /** Texts of the page that lists drafts and scheduled posts. */
 export const drafts = {
   cancelQuestion: "Delete this scheduled post? It won’t be published.",
+  changedElsewhere: "This was changed elsewhere after you began to edit it. Saving replaces that change.",
   changeTime: "Change time",
   discardQuestion: "Delete this draft?",
   draftsEmpty: "No drafts",

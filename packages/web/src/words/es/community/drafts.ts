@@ -1,6 +1,8 @@
 /** Texts of the page that lists drafts and scheduled posts. */
 export const drafts = {
   cancelQuestion: "¿Eliminar esta publicación? No aparecerá.",
+  changedElsewhere:
+    "Esto se modificó en otro lugar después de que empezaras a editarlo. Al guardar se reemplazará ese cambio.",
   changeTime: "Cambiar hora",
   discardQuestion: "¿Eliminar este borrador?",
   draftsEmpty: "No hay borradores",

@@ -1,6 +1,7 @@
 /** Texts of the page that lists drafts and scheduled posts. */
 export const drafts = {
   cancelQuestion: "この予約投稿を削除しますか？投稿はされません。",
+  changedElsewhere: "編集を始めた後に、別の場所で変更されました。保存すると、その変更は上書きされます。",
   changeTime: "日時を変更",
   discardQuestion: "この下書きを削除しますか？",
   draftsEmpty: "下書きはありません",
