@@ -20,7 +20,6 @@ const exceptions = {
   "community/admin/NewEmoji.tsx": "names files, which the storage cannot hold",
   "conversations/MessageForm.tsx": draft,
   "groups/manage/DeleteDialog.tsx": "asks for the name as a confirmation",
-  "logIn/LogInSection.tsx": "is not converted yet",
   "media/PictureDetails.tsx": draft,
   "moderation/reports/KeywordSection.tsx": "is not converted yet",
   "polls/PollFields.tsx": draft,

@@ -1,6 +1,6 @@
 /** The owner's choices about logging in: a second factor for the staff, and the provider for single sign-on. */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import type { ReactNode } from "react"
 import type { Entity } from "../api/Api.ts"
 import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
@@ -10,6 +10,7 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
+import { KeptForm, type Sending, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
@@ -26,18 +27,13 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
   const texts = useTexts("secondFactor", secondFactor)
   const call = useAdmin()
   const queries = useQueryClient()
-  const [isSaving, setSaving] = useState(false)
-  const [problem, setProblem] = useState<string>()
-  const send = (method: "DELETE" | "PUT", change?: object): void => {
-    setSaving(true)
-    setProblem(undefined)
-    call(method, "sso", change).then(({ data }) => {
-      queries.setQueryData(queryKey, data)
-      say(words.saved)
-    }, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSaving(false))
+  const send = async (method: "DELETE" | "PUT", change?: object): Promise<void> => {
+    queries.setQueryData(queryKey, (await call(method, "sso", change)).data)
+    say(words.saved)
   }
   const ending = provider?.required === true ? [texts.requirement.ends] : []
-  const save = (fields: Readonly<Record<string, FormDataEntryValue>>): void => {
+  const save = (form: FormData, { resume }: Sending<void>): Promise<void> | false => {
+    const fields = Object.fromEntries(form)
     const [issuer, clientId] = [fields["issuer"], fields["clientId"]].map((text) => (text as string).trim())
     if (provider === null || (issuer === provider.issuer && clientId === provider.clientId)) return send("PUT", fields)
     const changesClient = clientId !== provider.clientId
@@ -49,13 +45,11 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
         return changesClient ? [texts.lockouts.otherClient, ...ending] : []
       },
       yes: words.save,
-      act: () => send("PUT", { ...fields, endsRequirement: provider.required })
+      act: () => resume(send("PUT", { ...fields, endsRequirement: provider.required }))
     })
+    return false
   }
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    save(Object.fromEntries(new FormData(event.currentTarget)))
-  }
+
   const fields = [
     ["name", texts.providerName, { defaultValue: provider?.name, maxLength: 50, dir: "auto" }],
     ["issuer", texts.issuer, {
@@ -75,10 +69,10 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
       after: {},
       meanings: () => [texts.offMeaning, ...ending],
       yes: texts.turnOff,
-      act: () => send("DELETE")
+      act: () => void send("DELETE").catch((error: unknown) => say(explainFailure(error, words)))
     })
   return (
-    <form className="form" onSubmit={submit}>
+    <KeptForm name="sso" save={save}>
       <div className="field">
         <p className="quiet">{texts.register}</p>
         <p className="secret" dir="ltr">{redirectUri}</p>
@@ -96,12 +90,10 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
           <span className="field-hint">{texts.admitsHint}</span>
         </span>
       </label>
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
-      <p className="form-actions">
-        <button className="button button-main" disabled={isSaving}>{words.save}</button>
+      <Submit action={words.save}>
         {provider !== null && <button type="button" className="button" onClick={turnOff}>{texts.turnOff}</button>}
-      </p>
-    </form>
+      </Submit>
+    </KeptForm>
   )
 }
 

@@ -8,12 +8,18 @@ import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 import { useKept } from "./useKept.tsx"
 
+export interface Sending<T> {
+  readonly isChanged: (name: string) => boolean
+  /** For a form that asks first: `save` returns false, and passes its request here once the person has agreed. */
+  readonly resume: (request: PromiseLike<T>) => void
+}
+
 export interface KeptFormProps<T> {
   /** Says what the form is for, with the id of what it changes: `lists/12`. */
   readonly name: string
   readonly className?: string
   /** Sends the form. Resolves to false if the input is not saved yet, and the person needs no explanation from here. */
-  readonly save: (fields: FormData, isChanged: (name: string) => boolean) => PromiseLike<T | false> | false
+  readonly save: (fields: FormData, sending: Sending<T>) => PromiseLike<T | false> | false
   /** A dialog closes here, and no earlier. */
   readonly onSaved?: ((result: T) => void) | undefined
   /** Adds the button "Cancel", which discards the input. Every other way to leave keeps it. */
@@ -39,11 +45,12 @@ const Form = <T,>(props: KeptFormProps<T>): ReactNode => {
   const words = useWords()
   const { attach, discard, isChanged, onChange, restored, send, warning } = useKept(name)
   const [state, setState] = useState<State>({})
-  const submit = async (form: HTMLFormElement): Promise<void> => {
+  const submit = async (form: HTMLFormElement, request?: PromiseLike<T>): Promise<void> => {
     const forget = send()
     setState({ isSaving: true })
     try {
-      const result = await save(new FormData(form), isChanged)
+      const resume = (next: PromiseLike<T>): void => void submit(form, next)
+      const result = await (request ?? save(new FormData(form), { isChanged, resume }))
       setState({})
       if (result === false) return
       forget(clears)

@@ -85,7 +85,7 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
   return (
     <KeptForm
       name="profile"
-      save={(form, isChanged) => save(editsOf(form, isChanged))}
+      save={(form, { isChanged }) => save(editsOf(form, isChanged))}
       onSaved={() => say(words.saved)}
     >
       <div className="field">
