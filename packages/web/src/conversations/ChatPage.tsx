@@ -19,7 +19,7 @@ import { pathOfGroup } from "../groups/Group.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
-import { anchorScroll } from "../navigation/ScrollAnchor.ts"
+import { keepPlace } from "../navigation/ReadingPlace.ts"
 import { isOnline } from "../offline/Network.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
@@ -120,7 +120,7 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
   )
 }
 
-const anchorLog = (log: HTMLDivElement): () => void => anchorScroll(log, log.parentElement!)
+const keepPlaceInLog = (log: HTMLDivElement): () => void => keepPlace(log, log, log.parentElement!)
 
 /** Stands in place of the form, since a message to the remaining people belongs to another chat. */
 const Ended = ({ others }: { readonly others: People }): ReactNode => {
@@ -182,7 +182,7 @@ const Chat = ({ endedId, people }: { readonly endedId: string | undefined; reado
       <div ref={list} className="chat-list">
         <Loaded query={query}>
           {() => (
-            <div ref={anchorLog} role="log" aria-label={words.messagesTitle}>
+            <div ref={keepPlaceInLog} role="log" aria-label={words.messagesTitle}>
               {query.hasNextPage
                 ? <p className="chat-beginning">{earlier}</p>
                 : <Beginning names={names} others={others} />}

@@ -137,7 +137,9 @@ export default function ConversationsPage(): ReactNode {
             )
             : (
               <>
-                <LongList items={chats}>{(chat) => <Row key={chat.key} chat={chat} />}</LongList>
+                <LongList items={chats} keyOf={({ key }) => key}>
+                  {(chat) => <Row key={chat.key} chat={chat} />}
+                </LongList>
                 <ListEnd query={query} />
               </>
             )}

@@ -4,7 +4,7 @@ import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { isComplete, itemsOf } from "../api/Pages.ts"
+import { isComplete, itemsOf, keyOf } from "../api/Pages.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { ListEnd, LongList } from "../parts/LongList.tsx"
 import { NextStep } from "../parts/NextStep.tsx"
@@ -66,7 +66,7 @@ const Ranked = (): ReactNode => {
     <KindContext value="forYou">
       <PartialNote of={query.data.pages} />
       {posts.length > 0 && (
-        <LongList items={posts}>
+        <LongList items={posts} keyOf={keyOf} usualPixels={200}>
           {(post) => (
             <div key={post.id}>
               {post === firstEarlier && (

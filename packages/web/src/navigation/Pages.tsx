@@ -1,5 +1,5 @@
 /**
- * Shows the page of the current history entry. The last pages stay in memory, hidden, with their scroll position and
+ * Shows the page of the current history entry. The last pages stay in memory, hidden, with the reader's place and
  * focus. So going back is immediate, and ends at the same line.
  */
 import { useQueryClient } from "@tanstack/react-query"
@@ -24,16 +24,11 @@ import { findRoute, loadPage, pageOf } from "../Routes.ts"
 import { type Entry, leave, startPage, useDialogPage, useEntry } from "./History.ts"
 import { overlays } from "./Keys.ts"
 import { type Match, MatchContext } from "./Page.ts"
+import { keepPlace } from "./ReadingPlace.ts"
 import { VisitContext } from "./Visit.ts"
 
 /** Maximum number of pages in memory, besides the start page. */
 const pagesMax = 8
-
-/** Where the reader was on a page. */
-interface Place {
-  readonly scroll: number
-  readonly focused: Element | null
-}
 
 /** A link shows the newest state. Back shows the page as it was, and the first page has just been read. */
 const useFreshSubject = ({ params }: Match): void => {
@@ -88,27 +83,24 @@ const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
   return next
 }
 
-/** Keeps scroll position and focus for each entry, and restores them when the entry is shown again. */
-const usePlaces = (key: string): void => {
-  const places = useRef(new Map<string, Place>())
+/**
+ * Restores the reader's place and the focus each time its page is shown. It stands before the page, so that the page's
+ * lists find the window scrolled already when their effects run.
+ */
+const KeptPlace = (): ReactNode => {
+  const focused = useRef<Element>(null)
+  useLayoutEffect(() => keepPlace(focused, document.querySelector("main")!), [])
   useLayoutEffect(() => {
-    const place = places.current.get(key)
-    window.scrollTo(0, place?.scroll ?? 0)
-    const target = place?.focused?.isConnected === true ? place.focused : document.querySelector("main")
+    const target = focused.current?.isConnected === true ? focused.current : document.querySelector("main")
     if (target instanceof HTMLElement) target.focus({ preventScroll: true })
     const note = (): void => {
       // An overlay is gone when the reader returns. The button that opened it is still there.
-      const isInOverlay = document.activeElement?.closest(overlays) instanceof Element
-      const focused = isInOverlay ? places.current.get(key)?.focused ?? null : document.activeElement
-      places.current.set(key, { scroll: window.scrollY, focused })
+      if (document.activeElement?.closest(overlays) === null) focused.current = document.activeElement
     }
-    window.addEventListener("scroll", note, { passive: true })
     document.addEventListener("focusin", note)
-    return () => {
-      window.removeEventListener("scroll", note)
-      document.removeEventListener("focusin", note)
-    }
-  }, [key])
+    return () => document.removeEventListener("focusin", note)
+  }, [])
+  return null
 }
 
 const isDialog = (entry: Entry): boolean => findRoute(entry.path)?.route.isDialog === true
@@ -126,7 +118,6 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
   const entry = usePageBelow(current)
   const recent = useRecent(entry)
   const [firstKey] = useState(entry.key)
-  usePlaces(entry.key)
   useDialogPage(current, current !== entry)
   useEffect(() => {
     history.scrollRestoration = "manual"
@@ -136,6 +127,7 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
     const match = findRoute(path)
     return (
       <Activity key={key} mode={key === entry.key ? "visible" : "hidden"}>
+        <KeptPlace />
         <VisitContext value={key === firstKey ? undefined : key}>
           {match === undefined ? missing : (
             <Guard failed={<Broken />}>

@@ -1,37 +1,13 @@
 /** A long list. Only the items near the screen are in the document, so it stays fast. */
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query"
-import {
-  type ReactElement,
-  type ReactNode,
-  type Ref,
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState
-} from "react"
-import { type CustomItemComponentProps, WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
+import { type ReactElement, type ReactNode, useCallback, useEffect, useMemo, useRef } from "react"
 import { type Identified, isComplete, itemsOf, keyOf, type Page } from "../api/Pages.ts"
 import * as Network from "../offline/Network.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
-import { useInPlace } from "./InPlace.ts"
 import { Failed, Loading, PartialNote } from "./States.tsx"
-
-interface LongListProps<T> {
-  readonly items: ReadonlyArray<T>
-  /** Renders an item. The element needs a key. */
-  readonly children: (item: T, index: number) => ReactElement
-  /** Whether the last change of `items` was above the screen. The list then scrolls by as much. */
-  readonly shift?: boolean
-  /** The usual height of an item, in pixels. Without it, the list first renders as if they had 40. */
-  readonly itemSize?: number
-  readonly onScroll?: () => void
-  readonly onScrollEnd?: () => void
-  readonly ref?: Ref<WindowVirtualizerHandle>
-}
+import { VirtualList, type VirtualListProps } from "./VirtualList.tsx"
 
 /** How far below the screen the next page starts to load. */
 const aheadPixels = 2_000
@@ -50,22 +26,8 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
   return <div ref={marker} />
 }
 
-/**
- * Forces a layout when it mounts. Without one, Safari gives new elements no box while a stylesheet loads. virtua would
- * store their height as 0, and never again render those at the top of the list.
- *
- * For the same reason, an empty item is one pixel high. An example is the notification of a deleted post.
- * When it goes, the next item takes over its stored height.
- */
-const Item = ({ children, ref, style }: CustomItemComponentProps): ReactNode => {
-  useLayoutEffect(() => void document.body.getBoundingClientRect(), [])
-  return <div ref={ref} style={{ ...style, minHeight: 1 }}>{children}</div>
-}
-
-export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): ReactNode =>
-  isServer
-    ? items.map(children)
-    : <WindowVirtualizer data={items} item={Item} bufferSize={800} {...more}>{children}</WindowVirtualizer>
+export const LongList = <T,>(props: VirtualListProps<T>): ReactNode =>
+  isServer ? props.items.map((item, i) => props.children(item, i)) : <VirtualList {...props} />
 
 /** Under fewer items, everybody sees that the list ends. */
 const longMin = 10
@@ -100,20 +62,15 @@ interface PagedListProps<T> {
 /** A list that loads page by page, with all its states. */
 export const PagedList = <T extends Identified>({ children, empty, query }: PagedListProps<T>): ReactNode => {
   const { data, hasNextPage, isError, refetch } = query
-  const loaded = useMemo(() => data === undefined ? [] : itemsOf(data), [data])
-  const list = useRef<WindowVirtualizerHandle>(null)
-  const [top, setTop] = useState(0)
-  // While the first item is on the screen, the reader should see what is added above it.
-  const { items, shift } = useInPlace(loaded, top > 0 ? top : -1, keyOf)
+  const items = useMemo(() => data === undefined ? [] : itemsOf(data), [data])
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
-  const noteTop = (): void => setTop(list.current?.findItemIndex(window.scrollY) ?? 0)
   const isEmpty = items.length === 0 && !hasNextPage
   return (
     <>
       <PartialNote of={data.pages} />
       {isEmpty
         ? isComplete(data.pages) && empty
-        : <LongList ref={list} items={items} shift={shift} onScroll={noteTop}>{children}</LongList>}
+        : <LongList items={items} keyOf={keyOf}>{children}</LongList>}
       {!isEmpty && <ListEnd query={query} />}
     </>
   )

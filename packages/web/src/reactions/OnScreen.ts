@@ -11,7 +11,7 @@ let observer: IntersectionObserver | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
 
 /** The page's title covers 56 pixels. A post that shows only its buttons below that has been read. */
-export const coveredPixels = 100
+const coveredPixels = 100
 
 /** The posts on the screen or near it: from the top of the screen downwards, and then those above it. */
 export const shownIds = (): ReadonlySet<string> => {

@@ -1,12 +1,9 @@
-/** A long list of posts. What the reader sees stays in place when posts above it come or go. */
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react"
-import type { WindowVirtualizerHandle } from "virtua"
+/** A long list of posts. */
+import { type ReactNode, useEffect, useEffectEvent } from "react"
 import type { Post } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
-import { useInPlace } from "../parts/InPlace.ts"
 import { LongList } from "../parts/LongList.tsx"
 import { PostView } from "../posts/PostView.tsx"
-import { coveredPixels } from "../reactions/OnScreen.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import type { Row } from "./Rows.ts"
@@ -26,6 +23,8 @@ interface PostListProps {
 
 const usualPostPixels = 180
 
+const keyOf = ({ post }: Row): string => post.id
+
 const CaughtUp = ({ post }: { readonly post: Post }): ReactNode => {
   const { code, words } = useLocale()
   return (
@@ -41,17 +40,8 @@ const isBelowParent = (rows: PostListProps["rows"], index: number): boolean => {
   return (above?.reblog ?? above)?.id === (post.reblog ?? post).inReplyToId
 }
 
-export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows: wanted }: PostListProps): ReactNode => {
+export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: PostListProps): ReactNode => {
   const words = useWords()
-  const list = useRef<WindowVirtualizerHandle>(null)
-  const [top, setTop] = useState(0)
-  const { items: rows, shift } = useInPlace(wanted, top, ({ post }) => post.id)
-  const findTop = (): number =>
-    window.scrollY === 0 ? 0 : list.current?.findItemIndex(window.scrollY + coveredPixels) ?? 0
-  const noteTop = (): void => {
-    const row = list.current && rows[findTop()]
-    if (row) onTopPost?.(row.place)
-  }
   const noteFirst = useEffectEvent((id: string) => {
     if (window.scrollY === 0) onTopPost?.(id)
   })
@@ -60,12 +50,10 @@ export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows: wanted
   const firstRead = newestRead === undefined ? -1 : rows.findIndex(({ place }) => !isNewer(place, newestRead))
   return (
     <LongList
-      ref={list}
       items={rows}
-      itemSize={usualPostPixels}
-      shift={shift}
-      onScroll={() => setTop(findTop())}
-      onScrollEnd={noteTop}
+      keyOf={keyOf}
+      usualPixels={usualPostPixels}
+      onRest={(index) => onTopPost?.(rows[index]!.place)}
     >
       {({ folded, isAnswer, place, post }, index) => (
         <div key={post.id}>

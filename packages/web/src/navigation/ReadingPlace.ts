@@ -1,0 +1,130 @@
+/**
+ * Keeps the reader's place in every list: while rows come, go or grow, and from leaving a page until Back. A place is
+ * the rows with their offsets on the screen, and `Drift.ts` chooses among them. Safari lacks the browsers' own scroll
+ * anchoring, so that is off in all of them.
+ */
+import { type Box, driftOf } from "./Drift.ts"
+
+/** Rows, and the controls that must stay where they are while they change what is below them. */
+const rowKinds = "article, li, tr, form, [data-row], .person, .tabs, .reply-box, .more-replies"
+
+/** What is in these belongs to their row, scrolls by itself, or does not scroll. */
+const closed = "article, nav, dialog, [role='dialog'], .reply-box, .composer, details:not([open])"
+
+const rowSelector = `:is(${rowKinds}):not(:is(${closed}) *, :has(article, tr, [data-row]))`
+
+/** The height of the page's title, which covers what scrolls below it. */
+export const titlePixels = 56
+
+/** So near to where scrolling starts, the reader wants to see what is new. */
+const startPixels = 8
+
+interface Measured extends Box {
+  readonly element: HTMLElement
+}
+
+interface Place {
+  rows: ReadonlyArray<Measured>
+  /** The scroll position at which the rows had these offsets. */
+  measuredAt: number
+  /** The last scroll position that the reader has chosen, or that was set here. */
+  scroll: number
+  pressed?: Node | undefined
+}
+
+/** By the page or chat to which they belong. */
+const places = new WeakMap<object, Place>()
+
+const holders = new Set<() => void>()
+
+/** Corrects the scroll position now, instead of before the next frame. Call it before you act on where rows are. */
+export const holdPlaces = (): void => holders.forEach((hold) => hold())
+
+/**
+ * Returns to the place that `owner` had, and keeps it until the returned function is called. The scroller may be a
+ * reversed column, whose scroll positions are negative.
+ */
+export const keepPlace = (
+  owner: object,
+  content: Element,
+  scroller: Element = document.documentElement
+): () => void => {
+  const isPage = scroller === document.documentElement
+  const place = places.get(owner) ?? { rows: [], measuredAt: 0, scroll: 0 }
+  places.set(owner, place)
+  let lastHeight = 0
+
+  const measure = (): ReadonlyArray<Measured> => {
+    const edge = isPage ? titlePixels : scroller.getBoundingClientRect().top
+    return [...content.querySelectorAll<HTMLElement>(rowSelector)].flatMap((element) => {
+      const { bottom, height, top } = element.getBoundingClientRect()
+      // The rows of hidden pages have no height.
+      return height === 0 ? [] : [{ element, top: top - edge, bottom: bottom - edge }]
+    })
+  }
+
+  const restore = (): void => {
+    const { clientHeight, scrollTop } = scroller
+    const now = measure()
+    const byElement = new Map(now.map((row) => [row.element, row]))
+    const known = new Set(place.rows.map(({ element }) => element))
+    // A post gets a new element when a reply splits its branch.
+    const byAddress = new Map(
+      now.filter(({ element }) => !known.has(element)).map((row) => [row.element.dataset["href"] ?? row.element, row])
+    )
+    // Both boxes are compared as they would be at the reader's scroll position.
+    const seen = ({ bottom, top }: Box, at: number): Box => ({
+      top: top + at - place.scroll,
+      bottom: bottom + at - place.scroll
+    })
+    const rows = place.rows.map(({ element, ...box }) => {
+      const found = byElement.get(element) ?? byAddress.get(element.dataset["href"] ?? element)
+      const isPressed = element.contains(place.pressed ?? null)
+      return { ...seen(box, place.measuredAt), now: found && seen(found, scrollTop), isPressed }
+    })
+    const isAtStart = Math.abs(place.scroll) < startPixels
+    const wanted = place.scroll + (isAtStart ? 0 : driftOf(rows, clientHeight, isPage ? clientHeight / 4 : Infinity))
+    // Setting the position stops a swipe on iOS, so it is set only if it must be.
+    if (Math.abs(wanted - scrollTop) >= 1) scroller.scrollTop = Math.round(wanted)
+    Object.assign(place, { rows: now, measuredAt: scrollTop, scroll: scroller.scrollTop })
+    lastHeight = scroller.scrollHeight
+  }
+
+  const noteScroll = (): void => {
+    const { clientHeight, scrollHeight, scrollTop } = scroller
+    const end = scrollHeight - clientHeight
+    // The browser has scrolled, not the reader, if the content has become too short for the position.
+    const isCutShort = scrollHeight !== lastHeight && Math.abs(place.scroll) > end && Math.abs(scrollTop) >= end - 1
+    if (!isCutShort && scrollTop !== place.scroll) Object.assign(place, { scroll: scrollTop, pressed: undefined })
+  }
+
+  const hold = (): void => {
+    noteScroll()
+    restore()
+  }
+
+  const notePress = ({ target }: Event): void => {
+    hold()
+    place.pressed = target as Node
+  }
+
+  restore()
+  holders.add(hold)
+  const observer = new ResizeObserver(hold)
+  observer.observe(content)
+  if (!isPage) observer.observe(scroller)
+  const ending = new AbortController()
+  const { signal } = ending
+  const scrolling = isPage ? window : scroller
+  scrolling.addEventListener("scroll", noteScroll, { passive: true, signal })
+  content.addEventListener("click", notePress, { capture: true, signal })
+  content.addEventListener("keydown", (event) => (event as KeyboardEvent).key === "Enter" && notePress(event), {
+    capture: true,
+    signal
+  })
+  return () => {
+    holders.delete(hold)
+    observer.disconnect()
+    ending.abort()
+  }
+}
