@@ -48,16 +48,16 @@ export const fileForm = (
 }
 
 /** Returns a token with which people can sign up. */
-export const appTokenOf = async (call: Call): Promise<string> => {
+export const appTokenOf = async (call: Call, scope = "read write follow"): Promise<string> => {
   const app = await call("POST", "/api/v1/apps", undefined, {
     client_name: "Seed",
     redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
-    scopes: "read write follow"
+    scopes: scope
   })
   const { access_token: appToken } = await call("POST", "/oauth/token", undefined, {
     ...app,
     grant_type: "client_credentials",
-    scope: "read write follow"
+    scope
   })
   return appToken!
 }

@@ -1,15 +1,18 @@
 /** The people of one run, and what they have done before the viewer opens the app. */
 import { appTokenOf, makeCall, password } from "../Seed.ts"
-import { type Site, soon } from "../Site.ts"
+import { runSql, type Site, soon } from "../Site.ts"
 
-/** `bob` is the viewer. A story that ends a relation has a person of its own, so that stories fit in any order. */
-const roles = ["bob", "ada", "sam", "eve", "kim", "lea", "max", "ned", "ola", "pia", "zoe"] as const
+/**
+ * `bob` is the viewer, and `ivy` the owner.
+ * A story that ends a relation has a person of its own, so that stories fit in any order.
+ */
+const roles = ["bob", "ada", "sam", "eve", "ivy", "kim", "lea", "max", "ned", "ola", "pia", "zoe"] as const
 const friends = ["ada", "sam", "kim", "lea", "max", "ned", "ola"] as const
 
 /** It needs an empty server. */
-export const makeCast = async ({ url }: Site) => {
-  const send = makeCall(url)
-  const appToken = await appTokenOf(send)
+export const makeCast = async (site: Site) => {
+  const send = makeCall(site.url)
+  const appToken = await appTokenOf(send, "read write follow admin:read admin:write")
   const signUp = async (name: string) => {
     const fields = { username: name, email: `${name}@rookery.example`, password, agreement: true }
     const { access_token: token } = await send("POST", "/api/v1/accounts", appToken, fields)
@@ -19,6 +22,7 @@ export const makeCast = async ({ url }: Site) => {
   }
   const people = {} as Record<(typeof roles)[number], Awaited<ReturnType<typeof signUp>>>
   for (const role of roles) people[role] = await signUp(role)
+  await runSql(site, (sql) => sql`UPDATE accounts SET role = 'owner' WHERE username = 'ivy'`)
   const { ada, bob, eve, kim, lea, max, ned, ola, sam } = people
   for (const role of friends) {
     await bob.call("POST", `accounts/${people[role].id}/follow`)

@@ -1,12 +1,13 @@
 /**
  * Plays stories in random order, with random choices. After each step, both windows must soon show what a freshly
- * loaded tab shows.
+ * loaded tab shows, and a scrolled window must have kept its place.
  */
 import { inject } from "@effect/vitest"
 import * as Seeded from "@rookery/testkit/Seeded"
 import type { Page } from "playwright-core"
 import type { Site } from "../Site.ts"
 import { type Cast, makeCast } from "./Cast.ts"
+import { type Rows, scrollSomewhere } from "./Places.ts"
 import { limits, openWindows, pathOf, reload, type Window } from "./Windows.ts"
 
 export interface Stage extends Cast {
@@ -18,6 +19,8 @@ export interface Stage extends Cast {
   /** The same for the other window. */
   readonly watch: (...paths: ReadonlyArray<string>) => Promise<void>
   readonly step: (name: string, act: () => Promise<unknown>, within?: keyof typeof limits) => Promise<void>
+  /** A step during which the other window is always scrolled. `act` gets the texts of the rows around its place. */
+  readonly scrolledStep: (name: string, act: (rows: Rows) => Promise<unknown>) => Promise<void>
 }
 
 export type Story = (stage: Stage) => Promise<void>
@@ -33,6 +36,9 @@ const followLink = ({ page }: Window, path: string) =>
 /** The share of stories after which a window goes back to a page that the app has kept. */
 const backShare = 0.3
 
+/** The share of steps during which the watching window is scrolled. */
+const scrolledShare = 0.25
+
 /** Returns what the windows showed wrongly. If there is any, or a step fails, it prints the seed and all steps. */
 export const play = async (
   site: Site,
@@ -42,7 +48,7 @@ export const play = async (
 ): Promise<Array<string>> => {
   const random = Seeded.make(seed)
   const cast = await makeCast(site)
-  const { close, compare, problems, windows } = await openWindows(site, cast.bob.name)
+  const { close, compare, passTime, problems, windows } = await openWindows(site, cast.bob.name)
   const [log, faults]: Array<Array<string>> = [[], []]
   /** How many pages each window can go back. */
   const depths = new Map(windows.map((window) => [window, 0]))
@@ -59,13 +65,24 @@ export const play = async (
       await reload(window)
     }
   }
+  /** Wraps an act in a check that the window keeps its place. */
+  const keepingPlace = (window: Window, choices: Seeded.Seeded, act: (rows: Rows) => Promise<unknown>) => async () => {
+    const { check, rows, text } = await scrollSomewhere(window, choices)
+    log.push(`  window ${window.name} ${text}`)
+    await act(rows)
+    const jump = await check(passTime)
+    if (jump === undefined) return
+    faults.push(`${title}: window ${window.name} lost its place at ${pathOf(window)}`)
+    log.push(`  JUMPED: ${jump}`)
+    printSteps()
+  }
   const openIn = (window: Window, choices: Seeded.Seeded) => async (...paths: ReadonlyArray<string>) => {
     const path = choices.pick(paths)
     if (path === pathOf(window)) return
     depths.set(window, depths.get(window) + 1)
     await step(`window ${window.name} opens ${path}`, () => followLink(window, path), limits.minute, [window])
   }
-  const tell = async ([name, story]: readonly [string, Story]): Promise<void> => {
+  const tell = async ([name, story]: readonly [string, Story], mayScroll = true): Promise<void> => {
     title = name
     const choices = random.fork()
     const [acting, watching] = Seeded.shuffled(choices, windows)
@@ -75,7 +92,13 @@ export const play = async (
       page: acting.page,
       open: openIn(acting, choices),
       watch: openIn(watching, choices),
-      step: (text, act, within = "seconds") => step(text, act, limits[within])
+      step: (text, act, within = "seconds") =>
+        step(
+          text,
+          mayScroll && choices.chance(scrolledShare) ? keepingPlace(watching, choices, act) : act,
+          limits[within]
+        ),
+      scrolledStep: (text, act) => step(text, keepingPlace(watching, choices, act), limits.minute)
     })
   }
   let hasPassed = false
@@ -87,7 +110,7 @@ export const play = async (
       depths.set(window, depths.get(window) - 1)
       await step(`window ${window.name} goes back`, () => window.page.goBack(), limits.minute, [window])
     }
-    for (const story of Object.entries(last)) await tell(story)
+    for (const story of Object.entries(last)) await tell(story, false)
     faults.push(...problems.filter((text) => text.startsWith("error:")))
     hasPassed = faults.length === 0
     return faults

@@ -142,6 +142,13 @@ export const openWindows = async (site: Site, username: string) => {
     windows,
     problems: first.problems,
     compare: (limit: number, some = windows) => compare(context, windows, some, limit),
+    /** Lets the longer limit pass, so that the windows have all changes. */
+    passTime: async (): Promise<void> => {
+      for (const seconds of [...jumpSeconds, 0]) {
+        await Promise.all(windows.map(({ settle }) => settle()))
+        await context.clock.fastForward(seconds * 1_000)
+      }
+    },
     close: () => Promise.all([first.close(), other.close()])
   }
 }
