@@ -67,3 +67,60 @@ it("a visitor keeps their place when something grows above it", async () => {
   await soon(async () => assert.closeTo(await topOf(row), 60, 2))
   await close()
 }, 120_000)
+
+it("a thread keeps its place when one row comes and another goes, and after its page has left the memory", async () => {
+  const id = await write("noor", "Count")
+  for (let i = 0; i < 14; i++) {
+    await callAs(site(), "omar", "POST", "statuses", { status: `No ${i}.`, in_reply_to_id: id })
+  }
+  const { close, page } = await visit(site(), "/about")
+  const open = (path) =>
+    page.evaluate(`document.body.appendChild(Object.assign(document.createElement("a"), { href: "${path}" })).click()`)
+  await page.waitForLoadState("networkidle")
+  await open(`/@noor/${id}`)
+  await postWith(page, "No 13.").waitFor()
+  const row = await scrollTo(page, "No 5.", 60)
+  await page.evaluate(`{
+    const [above, below] = [0, 1].map(() => document.createElement("div"))
+    above.style.height = below.style.height = "50px"
+    document.querySelector("main").append(below)
+    window.swap = () => (below.remove(), document.querySelector("main").prepend(above))
+  }`)
+  await scrollTo(page, "No 5.", 60)
+  await page.evaluate("swap()")
+  await soon(async () => assert.closeTo(await topOf(row), 60, 2))
+  for (let i = 0; i < 9; i++) await open(`/shortcuts?${i}`)
+  await page.locator(".post").first().waitFor({ state: "detached" })
+  await page.evaluate("history.go(-9)")
+  await soon(async () => assert.closeTo(await topOf(row), 60, 2))
+  await close()
+}, 120_000)
+
+it(
+  "a swipe up through rows of unknown height goes as far as the finger, and is corrected only when it rests",
+  async () => {
+    for (let i = 0; i < 19; i++) await write("noor", `Short ${i}.`)
+    const { close, page } = await visit(site(), "/@noor", {
+      hasTouch: true,
+      isMobile: true,
+      viewport: { width: 390, height: 500 }
+    })
+    await until(page, "document.querySelector('.long-list .post') !== null")
+    await page.evaluate("scrollTo(0, 3200)")
+    await page.waitForTimeout(1_000)
+    const { hadSlack, moved } = await page.evaluate<{ hadSlack: boolean; moved: number }>(`(async () => {
+    const list = document.querySelector(".long-list")
+    const row = [...list.children].find((one) => one.getBoundingClientRect().top > 0)
+    const before = row.getBoundingClientRect().top
+    let hadSlack = false
+    new MutationObserver(() => hadSlack ||= list.style.marginTop !== "").observe(list, { attributes: true })
+    for (let i = 0; i < 20; i++) await new Promise((done) => requestAnimationFrame(() => done(scrollBy(0, -30))))
+    await new Promise((done) => setTimeout(done, 1000))
+    return { hadSlack, moved: row.getBoundingClientRect().top - before }
+  })()`)
+    assert.isTrue(hadSlack)
+    assert.closeTo(moved, 600, 3)
+    await close()
+  },
+  120_000
+)

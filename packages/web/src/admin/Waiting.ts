@@ -14,7 +14,17 @@ export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
   const { code: language } = useLocale()
   return useQuery({
     queryKey: ["admin", "overview", language],
-    queryFn: async () => (await call("GET", "overview", { language })).data,
+    queryFn: async ({ client, queryKey }) => {
+      const before = client.getQueryData<Waiting>(queryKey)
+      const { data } = await call("GET", "overview", { language })
+      // The lists do not poll, since the log records each reading of a private group's report.
+      for (const list of ["reports", "appeals"] as const) {
+        if (before !== undefined && before[list] !== data[list]) {
+          void client.invalidateQueries({ queryKey: ["admin", list] })
+        }
+      }
+      return data
+    },
     enabled,
     staleTime: 0,
     refetchInterval: 60_000,

@@ -241,13 +241,13 @@ export const findPost = (queries: QueryClient, id: string): Post | undefined => 
   return undefined
 }
 
-/** Replaces the posts in a response, at any depth, by their loaded copies. Filters apply to some lists only. */
+/** Replaces the posts in a response, at any depth, by their loaded copies. */
 export const withLoadedPosts = (queries: QueryClient, data: unknown): unknown => {
   if (Array.isArray(data)) return data.map((item) => withLoadedPosts(queries, item))
   if (typeof data !== "object" || data === null) return data
   const known = (data as Partial<Post>).favouritesCount !== undefined && findPost(queries, (data as Post).id)
   return known
-    ? { ...data, ...known, filtered: (data as Post).filtered }
+    ? { ...data, ...known }
     : Object.fromEntries(Object.entries(data).map(([name, value]) => [name, withLoadedPosts(queries, value)]))
 }
 

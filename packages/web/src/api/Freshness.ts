@@ -41,8 +41,8 @@ const showAccount = (queries: QueryClient, { avatar, avatarStatic, displayName, 
   }
 }
 
-/** Filters apply to some lists only, and only profiles know of pins. */
-const showPost = (queries: QueryClient, { filtered: _filtered, pinned: _pinned, ...post }: Post): void => {
+/** Only profiles know of pins. */
+const showPost = (queries: QueryClient, { pinned: _pinned, ...post }: Post): void => {
   changePost(queries, post.id, (before) => withFresh(before, post))
   showAccount(queries, post.account)
 }
@@ -80,7 +80,7 @@ export const showQuoted = (queries: QueryClient, post: Post): void => {
   const quoted = quotedIn(post)
   if (quoted === undefined) return
   // Its own quote is shallow here.
-  const { filtered: _filtered, pinned: _pinned, quote: _quote, ...fresh } = quoted
+  const { pinned: _pinned, quote: _quote, ...fresh } = quoted
   changePost(queries, quoted.id, (before) => withFresh(before, fresh))
 }
 

@@ -46,8 +46,8 @@ export const driftOf = (rows: ReadonlyArray<Row>, height: number, leadMax: numbe
   const anchor = pressed ?? (first.top < 0 ? shown.slice(shown.indexOf(first)) : [first]).find(stays)
   if (anchor !== undefined) return anchor.now!.top - anchor.top
   // What follows the lost rows moves up to where they began, so that nothing unread slips above the screen.
-  const above = rows.slice(0, at).findLast(stays)
-  if (above !== undefined) return above.now!.bottom - (rows[at - 1]!.bottom - Math.min(0, first.top))
+  const above = rows[at - 1]
+  if (above !== undefined && stays(above)) return above.now!.bottom - (above.bottom - Math.min(0, first.top))
   const below = rows.slice(at).find(stays)
   return below === undefined ? 0 : below.now!.top - Math.max(0, first.top)
 }

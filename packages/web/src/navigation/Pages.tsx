@@ -83,13 +83,27 @@ const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
   return next
 }
 
+/** Browsers keep about so many history entries. */
+const visitsMax = 50
+
+/** An object for each entry, the last shown at the end. Its place is kept under it, also after its page has left memory. */
+const visits = new Map<string, object>()
+
+const visitOf = (key: string): object => {
+  const visit = visits.get(key) ?? {}
+  visits.delete(key)
+  visits.set(key, visit)
+  if (visits.size > visitsMax) visits.delete([...visits.keys()].find((one) => one !== startPage.key)!)
+  return visit
+}
+
 /**
  * Restores the reader's place and the focus each time its page is shown. It stands before the page, so that the page's
  * lists find the window scrolled already when their effects run.
  */
-const KeptPlace = (): ReactNode => {
+const KeptPlace = ({ entryKey }: { readonly entryKey: string }): ReactNode => {
   const focused = useRef<Element>(null)
-  useLayoutEffect(() => keepPlace(focused, document.querySelector("main")!), [])
+  useLayoutEffect(() => keepPlace(visitOf(entryKey), document.querySelector("main")!), [entryKey])
   useLayoutEffect(() => {
     const target = focused.current?.isConnected === true ? focused.current : document.querySelector("main")
     if (target instanceof HTMLElement) target.focus({ preventScroll: true })
@@ -127,7 +141,7 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
     const match = findRoute(path)
     return (
       <Activity key={key} mode={key === entry.key ? "visible" : "hidden"}>
-        <KeptPlace />
+        <KeptPlace entryKey={key} />
         <VisitContext value={key === firstKey ? undefined : key}>
           {match === undefined ? missing : (
             <Guard failed={<Broken />}>

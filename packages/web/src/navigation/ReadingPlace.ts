@@ -20,7 +20,10 @@ export const titlePixels = 56
 const startPixels = 8
 
 interface Measured extends Box {
-  readonly element: HTMLElement
+  /** A place outlasts its page, and must not keep the page in memory. */
+  readonly element: WeakRef<HTMLElement>
+  /** The address of a post or a person. It finds a row that has got a new element, as when a reply splits a branch. */
+  readonly href: string | undefined
 }
 
 interface Place {
@@ -29,7 +32,7 @@ interface Place {
   measuredAt: number
   /** The last scroll position that the reader has chosen, or that was set here. */
   scroll: number
-  pressed?: Node | undefined
+  pressed?: WeakRef<Node> | undefined
 }
 
 /** By the page or chat to which they belong. */
@@ -59,27 +62,27 @@ export const keepPlace = (
     return [...content.querySelectorAll<HTMLElement>(rowSelector)].flatMap((element) => {
       const { bottom, height, top } = element.getBoundingClientRect()
       // The rows of hidden pages have no height.
-      return height === 0 ? [] : [{ element, top: top - edge, bottom: bottom - edge }]
+      return height === 0
+        ? []
+        : [{ element: new WeakRef(element), href: element.dataset["href"], top: top - edge, bottom: bottom - edge }]
     })
   }
 
   const restore = (): void => {
     const { clientHeight, scrollTop } = scroller
     const now = measure()
-    const byElement = new Map(now.map((row) => [row.element, row]))
-    const known = new Set(place.rows.map(({ element }) => element))
-    // A post gets a new element when a reply splits its branch.
-    const byAddress = new Map(
-      now.filter(({ element }) => !known.has(element)).map((row) => [row.element.dataset["href"] ?? row.element, row])
-    )
+    const byElement = new Map(now.map((row) => [row.element.deref(), row]))
+    const known = new Set(place.rows.map(({ element }) => element.deref()))
+    const added = now.filter(({ element, href }) => href !== undefined && !known.has(element.deref()))
+    const byAddress = new Map(added.map((row) => [row.href, row]))
     // Both boxes are compared as they would be at the reader's scroll position.
     const seen = ({ bottom, top }: Box, at: number): Box => ({
       top: top + at - place.scroll,
       bottom: bottom + at - place.scroll
     })
-    const rows = place.rows.map(({ element, ...box }) => {
-      const found = byElement.get(element) ?? byAddress.get(element.dataset["href"] ?? element)
-      const isPressed = element.contains(place.pressed ?? null)
+    const rows = place.rows.map(({ element, href, ...box }) => {
+      const found = byElement.get(element.deref()) ?? byAddress.get(href)
+      const isPressed = element.deref()?.contains(place.pressed?.deref() ?? null) === true
       return { ...seen(box, place.measuredAt), now: found && seen(found, scrollTop), isPressed }
     })
     const isAtStart = Math.abs(place.scroll) < startPixels
@@ -105,7 +108,7 @@ export const keepPlace = (
 
   const notePress = ({ target }: Event): void => {
     hold()
-    place.pressed = target as Node
+    place.pressed = new WeakRef(target as Node)
   }
 
   restore()
@@ -113,6 +116,13 @@ export const keepPlace = (
   const observer = new ResizeObserver(hold)
   observer.observe(content)
   if (!isPage) observer.observe(scroller)
+  // A row can come while another goes, which changes no height.
+  let frame = 0
+  const changes = new MutationObserver(() => {
+    cancelAnimationFrame(frame)
+    frame = requestAnimationFrame(hold)
+  })
+  changes.observe(content, { childList: true, subtree: true })
   const ending = new AbortController()
   const { signal } = ending
   const scrolling = isPage ? window : scroller
@@ -125,6 +135,8 @@ export const keepPlace = (
   return () => {
     holders.delete(hold)
     observer.disconnect()
+    changes.disconnect()
+    cancelAnimationFrame(frame)
     ending.abort()
   }
 }

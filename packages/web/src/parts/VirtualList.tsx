@@ -37,10 +37,22 @@ export const VirtualList = <T,>(
     return keys.map((key) => bottom += heightOf(key))
   }
 
+  /**
+   * Correcting the scroll position would stop a swipe on iOS. So until a swipe rests, the list's margin takes up what
+   * the rows above the screen differ from their expected heights. In pixels; undefined outside of a swipe.
+   */
+  const slack = useRef<number>(undefined)
+
   const measure = useEffectEvent(() => {
+    let grown = 0
     for (const row of frame.current!.children as HTMLCollectionOf<HTMLElement>) {
-      heights.set(row.dataset["row"]!, row.getBoundingClientRect().height)
+      const [key, { height, top }] = [row.dataset["row"]!, row.getBoundingClientRect()]
+      if (top - grown + heightOf(key) <= titlePixels) grown += height - heightOf(key)
+      heights.set(key, height)
     }
+    if (slack.current === undefined || Math.abs(grown) < 1) return
+    slack.current += grown
+    frame.current!.style.marginTop = `${-slack.current}px`
   })
 
   const choose = useEffectEvent(() => {
@@ -80,10 +92,21 @@ export const VirtualList = <T,>(
 
   useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
+    const list = frame.current!
+    const isTouched = matchMedia("(pointer: coarse)").matches
+    const endSwipe = (): void => {
+      slack.current = undefined
+      list.style.marginTop = ""
+    }
     const onScroll = (): void => {
+      if (isTouched) slack.current ??= 0
       choose()
       clearTimeout(timer)
-      timer = setTimeout(() => rest(), restMillis)
+      timer = setTimeout(() => {
+        endSwipe()
+        holdPlaces()
+        rest()
+      }, restMillis)
     }
     const onResize = (): void => {
       measure()
@@ -92,13 +115,14 @@ export const VirtualList = <T,>(
     }
     const observer = new ResizeObserver(onResize)
     // What stands above the list moves it too.
-    for (const element of [frame.current!, document.body]) observer.observe(element)
+    for (const element of [list, document.body]) observer.observe(element)
     const ending = new AbortController()
     // The list may stand in a dialog, whose scroll events do not bubble.
     window.addEventListener("scroll", onScroll, { capture: true, passive: true, signal: ending.signal })
     window.addEventListener("resize", onResize, { signal: ending.signal })
     return () => {
       clearTimeout(timer)
+      endSwipe()
       observer.disconnect()
       ending.abort()
     }

@@ -13,8 +13,8 @@ import { expirePosts, makeRevalidation } from "./Revalidation.ts"
 /** No event tells of other people's votes and replies, of a block, or of an expiring link to a picture. */
 const postAgeMillisMax = 60_000
 
-/** No event tells of other moderators' work either. These lists are read again only while they are on the screen. */
-const staffLists = only(...["reports", "appeals", "log"].map((list) => ["admin", list]))
+/** No event tells of other moderators' work either. The log is read again only while it is on the screen. */
+const moderationLog = only(["admin", "log"])
 
 /** Works until the returned function is called. A visitor has no `token`, and their posts do not expire. */
 export const revalidateScreen = (queries: QueryClient, token?: string): () => void => {
@@ -25,7 +25,7 @@ export const revalidateScreen = (queries: QueryClient, token?: string): () => vo
   const expire = (): void => {
     if (document.hidden) return
     expirePosts(queries, shownIds())
-    markStale(queries, staffLists)
+    markStale(queries, moderationLog)
     run()
   }
   const timer = token === undefined ? undefined : setInterval(expire, postAgeMillisMax)
