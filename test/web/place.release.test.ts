@@ -99,27 +99,27 @@ it("a thread keeps its place when one row comes and another goes, and after its 
 it(
   "a swipe up through rows of unknown height goes as far as the finger, and is corrected only when it rests",
   async () => {
-    for (let i = 0; i < 19; i++) await write("noor", `Short ${i}.`)
+    for (let i = 0; i < 19; i++) await write("noor", `Tall ${i}.${"\nmore".repeat(7)}`)
     const { close, page } = await visit(site(), "/@noor", {
       hasTouch: true,
       isMobile: true,
       viewport: { width: 390, height: 500 }
     })
     await until(page, "document.querySelector('.long-list .post') !== null")
-    await page.evaluate("scrollTo(0, 3200)")
+    await page.evaluate("scrollTo(0, document.body.scrollHeight)")
     await page.waitForTimeout(1_000)
     const { hadSlack, moved } = await page.evaluate<{ hadSlack: boolean; moved: number }>(`(async () => {
     const list = document.querySelector(".long-list")
-    const row = [...list.children].find((one) => one.getBoundingClientRect().top > 0)
+    const row = [...list.children].find((one) => one.getBoundingClientRect().bottom > 0)
     const before = row.getBoundingClientRect().top
     let hadSlack = false
     new MutationObserver(() => hadSlack ||= list.style.marginTop !== "").observe(list, { attributes: true })
-    for (let i = 0; i < 20; i++) await new Promise((done) => requestAnimationFrame(() => done(scrollBy(0, -30))))
+    for (let i = 0; i < 20; i++) await new Promise((done) => requestAnimationFrame(() => done(scrollBy(0, -50))))
     await new Promise((done) => setTimeout(done, 1000))
     return { hadSlack, moved: row.getBoundingClientRect().top - before }
   })()`)
     assert.isTrue(hadSlack)
-    assert.closeTo(moved, 600, 3)
+    assert.closeTo(moved, 1_000, 3)
     await close()
   },
   120_000

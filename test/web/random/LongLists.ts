@@ -12,7 +12,12 @@ const makeRows = async ({ random }: Stage, make: (text: string) => Promise<{ id 
 }
 
 /** Removes a row above the viewer's place, then the row at their place, and in the end all others. */
-const removeRows = async (stage: Stage, ids: Map<string, string>, remove: (id: string) => Promise<unknown>) => {
+const removeRows = async (
+  stage: Stage,
+  ids: Map<string, string>,
+  remove: (id: string) => Promise<unknown>,
+  lastStep = stage.step
+) => {
   const removeAll = async (names: ReadonlyArray<string>): Promise<void> => {
     for (const name of names) {
       await remove(ids.get(name))
@@ -25,7 +30,7 @@ const removeRows = async (stage: Stage, ids: Map<string, string>, remove: (id: s
   }
   await stage.scrolledStep("a row above the place goes", ({ above }) => removeAll(oneOf(above)))
   await stage.scrolledStep("the row at the place goes", ({ anchor }) => removeAll(oneOf([anchor])))
-  await stage.step("all other rows go", () => removeAll([...ids.keys()]), "minute")
+  await lastStep("all other rows go", () => removeAll([...ids.keys()]), "minute")
 }
 
 export const postsGoAroundMyPlace: Story = async (stage) => {
@@ -71,7 +76,8 @@ export const staffWork: Story = async (stage) => {
   let ids = new Map<string, string>()
   await step("Pia reports a lot", async () => ids = await makeRows(stage, report))
   await scrolledStep("Pia reports once more", async () => ids.set("Another", (await report("Another")).id))
-  await removeRows(stage, ids, (id) => ivy.call("POST", `admin/reports/${id}/resolve`))
+  // A scrolled step lets a minute pass. The staff's badge is polled, so it needs longer than other badges.
+  await removeRows(stage, ids, (id) => ivy.call("POST", `admin/reports/${id}/resolve`), scrolledStep)
   await watch("/admin/log", "/admin/reports?show=resolved")
   await scrolledStep("Ivy limits Eve", () => ivy.call("POST", `admin/accounts/${eve.id}/action`, { type: "silence" }))
   await step("Ivy undoes it", () => ivy.call("POST", `admin/accounts/${eve.id}/unsilence`), "minute")
