@@ -79,9 +79,8 @@ const schedulePosts = Effect.fnUntraced(function*(postgresUrl: string) {
     const post = {
       account: authors[n % people]!,
       draft: draft(String(scheduledAt)),
-      scheduledAt,
       // On a busy machine, the first posts are due before they are stored.
-      leadMillis: -60_000,
+      time: { scheduledAt, leadMillis: -60_000 },
       requestKey: String(n)
     }
     return Effect.map(store.create(post), (made) => assert.isObject(made))

@@ -24,6 +24,7 @@ const notCalled: Readonly<Record<string, string>> = {
     v1/admin/ip_blocks* x/admin/apps* x/admin/checklist x/admin/clock/* x/admin/cluster x/admin/documents/* x/admin/emoji*
     x/admin/keywords* x/admin/logo x/admin/mail* x/admin/preview x/admin/rules* x/admin/settings x/admin/sso* x/admin/storage
     x/admin/webhooks* x/admin/sign_up_hold`,
+  "a queue of at most ten posts for each account": "x/admin/held_posts*",
   "it returns up to 10,000 accounts": "x/admin/accounts/selection",
   "it only queues the deletion of single accounts": "x/admin/batches/:id/delete",
   "only for groups of up to 1,000 members": "x/groups/:id/important*",

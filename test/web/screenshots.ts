@@ -106,7 +106,7 @@ const failJob = async (page: Page): Promise<void> => {
   const failing_jobs = [{ name: "archive", reason: "no space left on device", succeeded_at: new Date().toISOString() }]
   await page.route(
     "**/admin/overview?*",
-    (route) => route.fulfill({ json: { reports: 0, applications: 0, appeals: 0, failing_jobs } })
+    (route) => route.fulfill({ json: { reports: 0, held_posts: 0, applications: 0, appeals: 0, failing_jobs } })
   )
   await page.reload({ waitUntil: "networkidle" })
 }

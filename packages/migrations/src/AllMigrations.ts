@@ -8,6 +8,7 @@ import m0188_split_sweep from "./0188_split_sweep.ts"
 import m0189_bloated_partitions from "./0189_bloated_partitions.ts"
 import m0194_app_groups from "./0194_app_groups.ts"
 import m0195_staff_decisions from "./0195_staff_decisions.ts"
+import m0196_held_posts from "./0196_held_posts.ts"
 import m0197_required_sign_on from "./0197_required_sign_on.ts"
 import m0201_functions from "./0201_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
@@ -305,6 +306,7 @@ export const migrations = {
   "0189_bloated_partitions": m0189_bloated_partitions,
   "0194_app_groups": m0194_app_groups,
   "0195_staff_decisions": m0195_staff_decisions,
+  "0196_held_posts": m0196_held_posts,
   "0197_required_sign_on": m0197_required_sign_on,
   "0201_functions": m0201_functions
 }

@@ -110,9 +110,11 @@ const prepare = Effect.fnUntraced(
     if (owned !== undefined) {
       return yield* refuse(`${username} owns the group ${owned.name}, and roles cannot move: hand the group over first`)
     }
-    if ((yield* sql`SELECT FROM scheduled_posts WHERE account = ${id} AND attempt_at IS NOT NULL LIMIT 1`).length > 0) {
+    const unpublished = yield* sql`
+      SELECT FROM scheduled_posts WHERE account = ${id} AND (attempt_at IS NOT NULL OR review = 'pending') LIMIT 1`
+    if (unpublished.length > 0) {
       return yield* refuse(
-        `${username} has scheduled posts, which cannot move: wait until they are published or deleted`
+        `${username} has scheduled posts, which cannot move: wait until they are published or deleted. Held posts count too`
       )
     }
     if ((yield* SweepState.read(sql)) !== undefined) return yield* refuseDuringSweep(context, context.datacenters.own)

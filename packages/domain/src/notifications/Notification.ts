@@ -16,6 +16,7 @@ interface Description {
 }
 
 const inGroup = { isOwn: true, entity: "group" } as const
+const ofOwnPost = { isOwn: true, entity: "scheduled_status" } as const
 const fromStaff = { isOwn: true, isStaff: true, isAlwaysShown: true } as const
 
 export const descriptions = {
@@ -48,7 +49,10 @@ export const descriptions = {
   "account.return": { number: 26, ...fromStaff, entity: "backup" },
   "group.owner": { number: 27, ...inGroup },
   "group.moderator": { number: 28, ...inGroup },
-  "account.rename": { number: 29, ...fromStaff, entity: "username_change" }
+  "account.rename": { number: 29, ...fromStaff, entity: "username_change" },
+  "review.pending": { number: 30, ...ofOwnPost },
+  "review.approval": { number: 31, ...ofOwnPost, isAlwaysShown: true },
+  "review.rejection": { number: 32, ...ofOwnPost }
 } as const satisfies Record<string, Description>
 
 export type NotificationKind = keyof typeof descriptions
@@ -74,6 +78,17 @@ export const kindOf = (number: number): NotificationKind | undefined => kinds.fi
 export type OwnKind = KindWith<"isOwn">
 export const ownKinds: ReadonlyArray<OwnKind> = kindsWith("isOwn")
 export const isOwn = (kind: string): kind is OwnKind => (ownKinds as ReadonlyArray<string>).includes(kind)
+
+/** What happens to a person's scheduled or held post. */
+export const unpublishedKinds = [
+  "scheduled_status.failure",
+  "review.pending",
+  "review.approval",
+  "review.rejection"
+] as const
+export type UnpublishedKind = (typeof unpublishedKinds)[number]
+export const isOfUnpublished = (kind: string): kind is UnpublishedKind =>
+  (unpublishedKinds as ReadonlyArray<string>).includes(kind)
 
 /** What happens in a group. */
 export const groupKinds = kinds.filter((kind): kind is Extract<NotificationKind, `group.${string}`> =>

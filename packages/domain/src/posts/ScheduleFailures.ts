@@ -7,6 +7,8 @@ export const messages = {
   group_refused: "The group is gone, or the author may no longer post in it",
   unclear_audience: "The text begins with the name of a private group",
   attachment_gone: "An attachment is gone",
+  keyword_refused: "The post has a word that the rules of this server do not allow",
+  too_many_held: "The post needs a moderator's approval, and too many posts are waiting for that",
   unreachable: "The datacenter that knows who may reply or quote could not be reached",
   restored: "The server was restored from a backup, so the post may have been published already",
   unknown: "The reason is unknown"

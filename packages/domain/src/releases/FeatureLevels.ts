@@ -22,6 +22,8 @@ export const features = {
   splits: 8,
   /** 0.11 shows a comment only to its author, and keeps a narrowed post of another datacenter as wide as it was. */
   audiences: 8,
+  /** 0.11 publishes a post that a keyword rule should hold or refuse, and only flags it. */
+  keywordActions: 8,
   /** 0.11 lets every token of an app write custom fields. */
   protectedFields: 8,
   /** Cells of 0.11 do not take part in the import and export of groups. */

@@ -357,6 +357,9 @@ export const ar: Texts = {
     "group.removal": (name) => `تمت إزالتك من ${name}`,
     "group.post_removal": (name) => `حذف أحد المشرفين منشورك في ${name}`,
     "report.decision": "بتّ أحد المشرفين في بلاغك",
+    "review.pending": "منشورك بانتظار موافقة مشرف",
+    "review.approval": "وافق مشرف على منشورك",
+    "review.rejection": "رفض مشرف منشورك",
     "scheduled_status.failure": "لم يُنشر منشورك المجدول",
     "app.message": (name) => `إشعار من ${name}`
   },

@@ -380,6 +380,9 @@ export const de: Texts = {
     "group.removal": (name) => `Du wurdest aus ${name} entfernt`,
     "group.post_removal": (name) => `Die Moderation hat deinen Beitrag in ${name} gelöscht`,
     "report.decision": "Die Moderation hat über deine Meldung entschieden",
+    "review.pending": "Dein Beitrag wartet auf die Freigabe durch die Moderation",
+    "review.approval": "Die Moderation hat deinen Beitrag freigegeben",
+    "review.rejection": "Die Moderation hat deinen Beitrag abgelehnt",
     "scheduled_status.failure": "Dein geplanter Beitrag wurde nicht veröffentlicht",
     "app.message": (name) => `Mitteilung von ${name}`
   },

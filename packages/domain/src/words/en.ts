@@ -400,6 +400,9 @@ export const en = {
     "group.removal": (name: string) => `You were removed from ${name}`,
     "group.post_removal": (name: string) => `A moderator deleted your post in ${name}`,
     "report.decision": "A moderator has decided on your report",
+    "review.pending": "Your post is waiting for a moderator’s approval",
+    "review.approval": "A moderator approved your post",
+    "review.rejection": "A moderator rejected your post",
     "scheduled_status.failure": "Your scheduled post was not published",
     "app.message": (name: string) => `Message from ${name}`
   },

@@ -377,6 +377,9 @@ export const es: Texts = {
     "group.removal": (name) => `Te quitaron de ${name}`,
     "group.post_removal": (name) => `Un moderador eliminó tu publicación en ${name}`,
     "report.decision": "Un moderador resolvió tu denuncia",
+    "review.pending": "Tu publicación espera la aprobación de un moderador",
+    "review.approval": "Un moderador aprobó tu publicación",
+    "review.rejection": "Un moderador rechazó tu publicación",
     "scheduled_status.failure": "Tu publicación programada no se publicó",
     "app.message": (name) => `Aviso de ${name}`
   },

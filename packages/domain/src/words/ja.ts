@@ -374,6 +374,9 @@ export const ja: Texts = {
     "group.removal": (name) => `${name}のメンバーから外されました`,
     "group.post_removal": (name) => `モデレーターが${name}でのあなたの投稿を削除しました`,
     "report.decision": "あなたの通報への対応が完了しました",
+    "review.pending": "あなたの投稿はモデレーターの承認待ちです",
+    "review.approval": "モデレーターがあなたの投稿を承認しました",
+    "review.rejection": "モデレーターがあなたの投稿を却下しました",
     "scheduled_status.failure": "予約した投稿は公開されませんでした",
     "app.message": (name) => `${name}からのお知らせ`
   },

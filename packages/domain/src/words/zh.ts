@@ -343,6 +343,9 @@ export const zh: Texts = {
     "group.removal": (name) => `你已被移出 ${name}`,
     "group.post_removal": (name) => `版主删除了你在 ${name} 的帖子`,
     "report.decision": "版主已处理你的举报",
+    "review.pending": "你的帖子正在等待版主审核",
+    "review.approval": "版主已通过你的帖子",
+    "review.rejection": "版主已驳回你的帖子",
     "scheduled_status.failure": "你的定时帖子未能发布",
     "app.message": (name) => `来自 ${name} 的通知`
   },

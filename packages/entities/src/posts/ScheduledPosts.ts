@@ -9,6 +9,7 @@
 import * as FormattedAddressing from "@rookery/domain/formatting/FormattedAddressing"
 import * as Addressing from "@rookery/domain/groups/Addressing"
 import * as Groups from "@rookery/domain/groups/Groups"
+import * as Keywords from "@rookery/domain/moderation/Keywords"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/posts/Post"
@@ -16,8 +17,10 @@ import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import * as Jobs from "@rookery/observe/Jobs"
 import { scheduledPosts } from "@rookery/observe/Metrics"
 import * as PostBatches from "@rookery/protocol/PostBatches"
+import { KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
 import * as PendingWork from "@rookery/store/PendingWork"
 import { type DuePost, publishKeyOf, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Replication from "../Replication.ts"
@@ -63,18 +66,34 @@ const missesItsGroup = Effect.fnUntraced(function*(store: ScheduledPostStore["Se
     (named.isClosed || Groups.addressedName(draft.text, "") !== named.username.toLowerCase())
 })
 
+/** Reads the rules. The posts of one claim share the result. */
+type LoadJudge = Effect.Effect<Keywords.Judge | undefined, StoreError>
+
+/** A rule may be newer than the post, and so may the description of a picture. */
+const screen = Effect.fnUntraced(function*(store: ScheduledPostStore["Service"], loadJudge: LoadJudge, post: DuePost) {
+  const { account, draft, id, needsScreening } = post
+  if (needsScreening !== true || !Keywords.appliesTo(draft)) return undefined
+  const media = draft.media?.length ? (yield* store.find(account, id))?.media ?? [] : []
+  return (yield* loadJudge)?.({ ...draft, media })
+})
+
 /** Publishes the post, or returns why that is impossible. After an error, another attempt may succeed. */
 const attempt = Effect.fnUntraced(function*(
   send: PostBatches.Sender,
   store: ScheduledPostStore["Service"],
   threadRefuses: RemotePolicy.Refuses,
-  { account, draft, id, isFrozen }: DuePost
-): Effect.fn.Return<ScheduleFailures.Failure | "published", unknown> {
+  loadJudge: LoadJudge,
+  post: DuePost
+): Effect.fn.Return<Keywords.Verdict | ScheduleFailures.Failure | "published", unknown> {
+  const { account, approvedKey, draft, id, isFrozen } = post
   if (isFrozen === true) return "account_locked"
   if (yield* missesItsGroup(store, draft)) return "unclear_audience"
+  const verdict = yield* screen(store, loadJudge, post)
+  if (verdict !== undefined) return verdict.action === "hold" ? verdict : "keyword_refused"
   const refusal = yield* threadRefuses(account, draft)
   if (refusal !== undefined) return refusal
-  return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? publishKeyOf(id), draft }).pipe(
+  const requestKey = ExternalIds.requestKeyOf(draft) ?? approvedKey ?? publishKeyOf(id)
+  return yield* send({ author: account, requestKey, draft }).pipe(
     Effect.as("published" as const),
     Effect.catchTags({
       NotFound: ({ what }) =>
@@ -89,14 +108,16 @@ const publish = (
   send: PostBatches.Sender,
   store: ScheduledPostStore["Service"],
   threadRefuses: RemotePolicy.Refuses,
+  loadJudge: LoadJudge,
   post: DuePost
 ) => {
-  const { id, lateMillis } = post
-  return attempt(send, store, threadRefuses, post).pipe(
+  const { account, id, lateMillis } = post
+  return attempt(send, store, threadRefuses, loadJudge, post).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
       onSuccess: (outcome) => {
         if (outcome === "published") return Effect.as(store.complete(id), "published")
+        if (typeof outcome === "object") return Effect.as(store.hold(account, id, outcome.keywords), "refused")
         return outcome === "unreachable" && lateMillis < unreachableMillisMax
           ? Effect.as(store.postpone(id, unreachableRetryMillis), "retried")
           : Effect.as(store.refuse(id, outcome), "refused")
@@ -116,14 +137,18 @@ const publish = (
 export const start = (runner: Needs, replication: Replication.Replication = Replication.none) =>
   Effect.gen(function*() {
     const store = yield* ScheduledPostStore
+    const keywords = yield* KeywordStore
     const send = yield* PostBatches.makeSender(runner.directory, runner.settings.messageTimeoutMillis)
     const waitMillis = Math.min(runner.settings.messageTimeoutMillis / 2, policyWaitMillisMax)
     const threadRefuses = yield* RemotePolicy.make(replication, waitMillis)
     let inFlight = 0
-    const publishLater = (post: DuePost) => {
+    const publishLater = (post: DuePost, loadJudge: LoadJudge) => {
       inFlight++
       runner.runFork(
-        Effect.ensuring(publish(runner, send, store, threadRefuses, post), Effect.sync(() => void inFlight--))
+        Effect.ensuring(
+          publish(runner, send, store, threadRefuses, loadJudge, post),
+          Effect.sync(() => void inFlight--)
+        )
       )
     }
     const publishDue = Effect.gen(function*() {
@@ -131,7 +156,8 @@ export const start = (runner: Needs, replication: Replication.Replication = Repl
       const posts = due !== undefined && due <= 0 && inFlight < inFlightMax
         ? yield* store.claim(inFlightMax - inFlight, claimMillis)
         : []
-      for (const post of posts) publishLater(post)
+      const loadJudge = yield* Effect.cached(Effect.map(keywords.all, Keywords.beforePublishing))
+      for (const post of posts) publishLater(post, loadJudge)
       if (due === undefined || due > PendingWork.scheduledSoonMillis) return undefined
       return Jobs.after(Math.min(pauseMillisMax, Math.max(pauseMillisMin, due)))
     })

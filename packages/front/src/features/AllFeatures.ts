@@ -37,6 +37,7 @@ import * as ActivityMailFeature from "./mail/activity/ActivityMailFeature.ts"
 import * as MailFeature from "./mail/MailFeature.ts"
 import * as MediaFeature from "./media/MediaFeature.ts"
 import * as MembersOnlyFeature from "./membersOnly/MembersOnlyFeature.ts"
+import * as HeldPostFeature from "./moderation/held/HeldPostFeature.ts"
 import * as ModerationFeature from "./moderation/ModerationFeature.ts"
 import * as ReportFeature from "./moderation/reports/ReportFeature.ts"
 import * as SanctionFeature from "./moderation/sanctions/SanctionFeature.ts"
@@ -105,7 +106,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
     const notifications = yield* NotificationFeature.make(deps)
     const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared, ...notifications.shared })
-    const operations = yield* OperationsFeature.make({ ...deps, instance }, isDraining)
+    const held = yield* HeldPostFeature.make(deps)
+    const operations = yield* OperationsFeature.make({ ...deps, ...held.shared, instance }, isDraining)
     const awaitMentioned = yield* NewMembers.make(deps)
 
     const features: ReadonlyArray<Feature> = [
@@ -120,6 +122,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       lists,
       timelines,
       streaming,
+      held,
       operations,
       yield* AccountFeature.make({
         ...deps,
@@ -150,13 +153,20 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       PageFeature.make({ ...deps, ...server.shared, instance }, web),
       PhoneAppFeature.make(deps, hasWebApp),
       PollFeature.make(deps),
-      yield* PostFeature.make({ ...deps, awaitMentioned, ...lists.shared, ...media.shared, ...timelines.shared }),
+      yield* PostFeature.make({
+        ...deps,
+        awaitMentioned,
+        ...held.shared,
+        ...lists.shared,
+        ...media.shared,
+        ...timelines.shared
+      }),
       yield* PushFeature.make(deps, instance.pushKeys),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
       yield* ReplyFeature.make(deps),
       yield* SanctionFeature.make({ ...deps, ...auth.shared }, hasWebApp),
-      yield* ReportFeature.make(deps),
+      yield* ReportFeature.make({ ...deps, ...held.shared }),
       yield* TransferFeature.make(deps),
       yield* TrendFeature.make({ ...deps, ...search.shared }),
       yield* WebhookFeature.make(deps)

@@ -29,6 +29,7 @@ import { ListStore } from "../lists/ListStore.ts"
 import { ActivityMailStore } from "../mail/ActivityMailStore.ts"
 import { MailStore } from "../mail/MailStore.ts"
 import { AttachmentStore } from "../media/AttachmentStore.ts"
+import { HeldPostStore } from "../moderation/held/HeldPostStore.ts"
 import { ModerationStore } from "../moderation/ModerationStore.ts"
 import { KeywordStore } from "../moderation/reports/KeywordStore.ts"
 import { SanctionStore } from "../moderation/sanctions/SanctionStore.ts"
@@ -83,6 +84,7 @@ export const stores = Layer.mergeAll(
   Layer.effect(GraphRunStore, GraphRunStore.make),
   Layer.effect(GroupStore, GroupStore.make),
   Layer.effect(InstanceStore, InstanceStore.make),
+  Layer.effect(HeldPostStore, HeldPostStore.make),
   Layer.effect(KeywordStore, KeywordStore.make),
   Layer.effect(ClockStore, ClockStore.make),
   Layer.effect(LeaseStore, LeaseStore.make),

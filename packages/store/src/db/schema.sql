@@ -1258,11 +1258,12 @@ CREATE TABLE keyword_progress (
   at timestamp with time zone NOT NULL
 );
 
--- Words that cause an automatic report.
+-- Words that get a post reported, held or refused.
 CREATE TABLE keyword_rules (
   id bigint DEFAULT global_id() NOT NULL,
   keyword text NOT NULL,
-  whole_word boolean NOT NULL
+  whole_word boolean NOT NULL,
+  action text
 );
 ALTER TABLE keyword_rules ADD CONSTRAINT keyword_rules_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON keyword_rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
@@ -2475,7 +2476,7 @@ CREATE TABLE scheduled_backups (
 );
 ALTER TABLE scheduled_backups ADD CONSTRAINT scheduled_backups_pkey PRIMARY KEY (name);
 
--- Posts that wait for their time.
+-- Posts that wait for their time, or for a moderator.
 CREATE TABLE scheduled_posts (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -2485,12 +2486,17 @@ CREATE TABLE scheduled_posts (
   request_key text NOT NULL,
   attempt_at timestamp with time zone,
   begun boolean DEFAULT false NOT NULL,
-  failure text
+  failure text,
+  review text,
+  review_id bigint,
+  keywords text
 );
 ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_account_request_key_key UNIQUE (account, request_key);
+ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_need_approval CHECK (((review IS NULL) OR (review = 'approved'::text) OR (attempt_at IS NULL))) NOT VALID;
 ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_pkey PRIMARY KEY (id);
 CREATE INDEX scheduled_posts_due ON scheduled_posts USING btree (attempt_at) WHERE attempt_at IS NOT NULL;
+CREATE INDEX scheduled_posts_held ON scheduled_posts USING btree (review_id) WHERE review = 'pending'::text;
 CREATE INDEX scheduled_posts_of_account ON scheduled_posts USING btree (account, id);
 CREATE INDEX scheduled_posts_refused ON scheduled_posts USING btree (scheduled_at) WHERE attempt_at IS NULL;
 CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_receiver_changed('account');

@@ -110,7 +110,10 @@ interface OwnRow {
 const isStillShown = `(p.edited_at IS NULL OR p.content = ${textLocations.archived}
   OR p.media @> jsonb_build_array(jsonb_build_object('id', m.id::text)))`
 
-/** Changes the details of a picture that is in no post yet. Returns undefined if there is none. */
+/**
+ * Changes the details of a picture that is in no post yet. Returns undefined if there is none. A picture of a held post
+ * stays as the moderator sees it.
+ */
 export const updateDetails = (
   sql: SqlClient.SqlClient,
   account: AccountId,
@@ -121,7 +124,9 @@ export const updateDetails = (
     sql<OwnRow>`
       UPDATE media SET shown = shown || ${changeText(change)}::jsonb
       WHERE id = ${id} AND account = ${account} AND purpose = ${purposes.post} AND post_id IS NULL
-        AND state <> ${states.expired} RETURNING shown`,
+        AND state <> ${states.expired} AND NOT EXISTS (
+          SELECT FROM scheduled_posts s WHERE s.account = ${account} AND ${id}::bigint = ANY(s.media) AND s.review IS NOT NULL)
+      RETURNING shown`,
     ([row]) => row && mediumOf(row.shown)
   )
 

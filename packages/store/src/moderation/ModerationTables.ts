@@ -61,9 +61,9 @@ export const moderationTables: Tables = {
     technical: "key copy"
   },
   keyword_rules: {
-    purpose: "Words that cause an automatic report.",
+    purpose: "Words that get a post reported, held or refused.",
     bound: "content",
-    technical: "id keyword whole_word"
+    technical: "id keyword whole_word action"
   },
   keyword_progress: {
     purpose: "The cursor of the job that applies keyword rules.",

@@ -119,13 +119,13 @@ const alwaysShown = Notification.kindsWith("isAlwaysShown").map(Notification.num
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
  * about groups and decided reports have their own rules (`0107_group_events`). An appeal has the rules of a sign-up.
- * The failure of a scheduled post shows until the post is deleted or gets a new time.
+ * The failure of a scheduled post shows until the post is deleted or gets a new time. So does a hold or a rejection.
  */
 const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string => `CASE
   WHEN n.kind IN (${alwaysShown}) THEN true
   WHEN n.kind = ${Notification.numberOf("admin.appeal")}
     THEN shows_staff_notification(n.account, ${Notification.numberOf("admin.sign_up")}::smallint, 0, n.from_account)
-  WHEN n.kind = ${Notification.numberOf("scheduled_status.failure")}
+  WHEN n.kind IN (${Notification.unpublishedKinds.map(Notification.numberOf).join(", ")})
     THEN ${hasRow("scheduled_posts", "id = -n.object AND attempt_at IS NULL")}
   WHEN n.kind IN (${ofGroupRoles}) THEN shows_group_role(n.account, -n.object)
   WHEN n.kind >= ${Notification.numberOf("group.invitation")} THEN shows_own_notification(n.account, n.kind, -n.object)

@@ -96,7 +96,7 @@ export const postTables: Tables = {
     technical: "account visibility below changed total served_at"
   },
   scheduled_posts: {
-    purpose: "Posts that wait for their time.",
+    purpose: "Posts that wait for their time, or for a moderator.",
     bound: "queue",
     erasure: { deletedBy: "account" },
     personal: [{
@@ -104,7 +104,7 @@ export const postTables: Tables = {
       move: "preventsMove",
       download: "scheduled_posts.json"
     }],
-    technical: "id account request_key attempt_at begun failure"
+    technical: "id account request_key attempt_at begun failure review review_id keywords"
   },
   likes: {
     purpose: "Likes, with the emoji of reactions.",

@@ -5,48 +5,49 @@
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
-import type { Media, MediaEdit } from "@rookery/domain/media/Media"
+import type { MediaEdit } from "@rookery/domain/media/Media"
+import type { Review } from "@rookery/domain/moderation/Keywords"
 import type { PostDraft } from "@rookery/domain/posts/Post"
-import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
-import { Context, Effect, Exit, Schema } from "effect"
+import type * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
+import { Clock, Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { isDeepStrictEqual } from "node:util"
+import { hasRow } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import * as GroupNames from "../groups/GroupNames.ts"
 import { unusedHours, updateDetails } from "../media/AttachmentStore.ts"
-import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
+import { states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
+import * as HeldPosts from "../moderation/held/HeldPosts.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as FailedPosts from "./FailedPosts.ts"
 import * as ScheduledMentions from "./scheduled/ScheduledMentions.ts"
+import { columns, isDraft, isSameDraft, postOf, type Row, type ScheduledPost } from "./scheduled/ScheduledRows.ts"
 
-export interface ScheduledPost {
-  readonly id: bigint
-  readonly draft: PostDraft
-  readonly media: ReadonlyArray<Media>
-  /** Milliseconds since 1970. */
-  readonly scheduledAt: number
-  /** Set if the post could not be published. */
-  readonly failure?: ScheduleFailures.Failure
-  /** The group of the draft, as long as a name leads to it. */
-  readonly group?: GroupNames.Destination
-}
+export type { ScheduledPost }
 
 /**
  * `TooSoon`: less than `leadMillis` from now. `DayFull`, `Full`: the account has the maximum for that day (in UTC), or
- * in total.
+ * in total. `QueueFull`: too many posts wait for a moderator.
  */
-export type ScheduleRefusal = "TooSoon" | "DayFull" | "Full"
+export type ScheduleRefusal = "TooSoon" | "DayFull" | "Full" | "QueueFull"
+
+export interface Time {
+  readonly scheduledAt: number
+  readonly leadMillis: number
+}
 
 export interface NewScheduledPost {
   readonly account: AccountId
   readonly draft: PostDraft
-  readonly scheduledAt: number
-  readonly leadMillis: number
+  /** Without it, the post is due at once. Only a held post may lack it. */
+  readonly time?: Time | undefined
   /** Identifies repeated requests, which get the first result. */
   readonly requestKey: string
+  /** The keywords for which the post must wait for a moderator. */
+  readonly heldFor?: string | undefined
 }
 
 /** What an edit leaves out stays as it is. */
@@ -56,7 +57,7 @@ export interface ScheduleChange {
   readonly basis: PostDraft
   /** Changes to the details of its attachments. */
   readonly media?: ReadonlyArray<MediaEdit>
-  readonly time?: Pick<NewScheduledPost, "leadMillis" | "scheduledAt"> | undefined
+  readonly time?: Time | undefined
 }
 
 /** A scheduled post that one runner publishes now. */
@@ -66,6 +67,10 @@ export interface DuePost {
   readonly draft: PostDraft
   /** The staff has frozen the account, so the post must be refused. */
   readonly isFrozen?: boolean
+  /** Some keyword rule holds or refuses posts, and no moderator has approved this post. */
+  readonly needsScreening?: boolean
+  /** The key of the author's request, if the post is approved. A late repeat of that request then makes no second post. */
+  readonly approvedKey?: string | null
   /** Time since the post was due. */
   readonly lateMillis: number
 }
@@ -73,33 +78,11 @@ export interface DuePost {
 /** The request key with which runners publish a post that has no external id. */
 export const publishKeyOf = (id: bigint): string => `s:${id}`
 
+/** Condition: an earlier attempt has published the row `claimed`, and its runner has died before it deleted the row. */
+const wasPublished = hasRow("write_keys", "account = claimed.account AND key = 's:' || claimed.id")
+
 /** Days that a refused post is kept, so that its author can schedule it again. */
 export const refusedDays = 30
-
-const isDraft = (draft: unknown): boolean => Exit.isSuccess(Schema.decodeUnknownExit(ScheduledMentions.Stored)(draft))
-
-interface Row {
-  readonly id: bigint
-  readonly draft: unknown
-  readonly media: StoredMedia
-  readonly scheduledAt: Date
-  readonly hasFailed: boolean
-  readonly failure: string | null
-}
-
-const postOf = (
-  { draft, failure, hasFailed, id, media, scheduledAt }: Row & { readonly draft: PostDraft }
-): ScheduledPost => ({
-  id,
-  draft,
-  media: mediaOf(media),
-  scheduledAt: scheduledAt.getTime(),
-  ...hasFailed && { failure: ScheduleFailures.of(failure) }
-})
-
-/** Columns of `scheduled_posts s`. */
-const columns = `s.id, s.draft, s.scheduled_at AS "scheduledAt", s.attempt_at IS NULL AS "hasFailed", s.failure,
-  (SELECT jsonb_agg(m.shown ORDER BY array_position(s.media, m.id)) FROM media m WHERE m.id = ANY(s.media)) AS media`
 
 /** Frees the pictures of the rows in `gone (media)`. They end like those of a deleted post. */
 const freeMedia = (sql: SqlClient.SqlClient, keepsMedia = true): Statement.Fragment => sql`
@@ -130,7 +113,7 @@ const holdMedia = Effect.fnUntraced(function*(
   return true
 })
 
-/** Deletes posts that were refused long ago. Returns how many. */
+/** Deletes posts that were refused long ago, and held posts that no moderator has decided in that time. Returns how many. */
 export const sweepRefused = (sql: SqlClient.SqlClient, limit: number): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
     sql`
@@ -166,14 +149,16 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
    */
   const refusalOf = (
     account: AccountId,
-    { leadMillis, scheduledAt }: Pick<NewScheduledPost, "leadMillis" | "scheduledAt">,
+    time: Time | undefined,
     except: bigint
   ): Effect.Effect<ScheduleRefusal | undefined, SqlError.SqlError> =>
     Effect.gen(function*() {
-      const at = new Date(scheduledAt)
+      const at = time === undefined ? null : new Date(time.scheduledAt)
       yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
-      const [counts] = yield* sql<{ early: boolean; total: bigint; onDay: bigint }>`
-        SELECT ${at}::timestamptz < clock_timestamp() + ${leadMillis}::int * interval '1 millisecond' AS early, count(*) AS total,
+      const [counts] = yield* sql<{ early: boolean | null; total: bigint; onDay: bigint }>`
+        SELECT ${at}::timestamptz < clock_timestamp() + ${
+          time?.leadMillis ?? 0
+        }::int * interval '1 millisecond' AS early, count(*) AS total,
           count(*) FILTER (WHERE date_trunc('day', scheduled_at, 'UTC') = date_trunc('day', ${at}::timestamptz, 'UTC')) AS "onDay"
         FROM scheduled_posts WHERE account = ${account} AND id <> ${except} AND NOT begun`
       const { early, onDay, total } = counts!
@@ -186,31 +171,52 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
         : undefined
     })
 
-  const insert = ({ account, draft, requestKey, scheduledAt }: NewScheduledPost) =>
+  /** `replaced` is deleted, and its pictures pass to the new post. */
+  const insert = ({ account, draft, heldFor, requestKey, time }: NewScheduledPost, replaced?: ScheduledPost) =>
     Effect.gen(function*() {
-      if (!(yield* holdMedia(sql, account, draft.media ?? [], []))) return "NoMedia"
+      if (heldFor !== undefined && !(yield* HeldPosts.hasRoom(sql, account, replaced?.id ?? 0n))) return "QueueFull"
+      if (!(yield* holdMedia(sql, account, draft.media ?? [], replaced?.draft.media ?? []))) return "NoMedia"
+      if (replaced !== undefined) yield* sql`DELETE FROM scheduled_posts WHERE id = ${replaced.id}`
       const media = int8s(draft.media ?? [])
-      const at = new Date(scheduledAt)
+      const at = sql`coalesce(${time === undefined ? null : new Date(time.scheduledAt)}::timestamptz, now())`
       const stored = yield* ScheduledMentions.jsonOf(sql, draft)
       const [row] = yield* sql<{ id: bigint }>`
         INSERT INTO scheduled_posts (account, scheduled_at, attempt_at, draft, media, request_key)
         VALUES (${account}, ${at}, ${at}, ${stored}::jsonb, ${media}, ${storable(requestKey)})
         RETURNING id`
+      if (heldFor !== undefined) yield* HeldPosts.hold(sql, row!.id, heldFor)
       return (yield* find(account, row!.id))!
     })
 
+  /** Apps show a hold as an error, so people send the post again, and not every app repeats the key. */
+  const sameHeld = ({ account, draft, time }: NewScheduledPost) => {
+    const sameTime = time === undefined ? sql`scheduled_at <= now()` : sql`scheduled_at = ${new Date(time.scheduledAt)}`
+    return Effect.map(
+      where(account, sql`review = 'pending' AND ${sameTime}`),
+      (posts) => posts.filter((post) => isSameDraft(post.draft, draft))
+    )
+  }
+
   const create = (post: NewScheduledPost) =>
     sql.withTransaction(Effect.gen(function*() {
-      const refusal = yield* refusalOf(post.account, post, 0n)
-      const [known] = yield* where(post.account, sql`request_key = ${storable(post.requestKey)}`)
-      return known ?? refusal ?? (yield* insert(post))
+      const refusal = yield* refusalOf(post.account, post.time, 0n)
+      const [known] = yield* where(post.account, sql`request_key = ${storable(post.requestKey)} FOR UPDATE OF s`)
+      // Other content or another time under the key of a held post is its correction, with a new place in the queue.
+      const now = yield* Clock.currentTimeMillis
+      const isMoved = known?.review === "pending" &&
+        (post.time === undefined ? known.scheduledAt > now : known.scheduledAt !== post.time.scheduledAt)
+      const isCorrected = isMoved || ((known?.review === "pending" || known?.review === "rejected") &&
+        !isSameDraft(known.draft, post.draft))
+      if (known !== undefined && !isCorrected) return known
+      const [same] = post.heldFor === undefined ? [] : yield* sameHeld(post)
+      return same ?? refusal ?? (yield* insert(post, known))
     }))
 
   /** Runners skip a locked row, so they publish either the post as it was or the whole change. */
   const lock = (account: AccountId, id: bigint) =>
     Effect.map(
-      sql<{ begun: boolean; draft: unknown; media: ReadonlyArray<string> }>`
-        SELECT begun, draft, media::text[] FROM scheduled_posts WHERE account = ${account} AND id = ${id} FOR UPDATE`,
+      sql<{ begun: boolean; draft: unknown; media: ReadonlyArray<string>; review: Review | null }>`
+        SELECT begun, draft, media::text[], review FROM scheduled_posts WHERE account = ${account} AND id = ${id} FOR UPDATE`,
       ([row]) => row
     )
 
@@ -220,6 +226,8 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       const row = yield* lock(account, id)
       if (row === undefined) return undefined
       if (row.begun) return "Begun"
+      const changesContent = draft !== undefined || edits.length > 0
+      if (row.review !== null && (row.review !== "approved" || changesContent)) return "Reviewed"
       if (refusal !== undefined) return refusal
       if (draft !== undefined) {
         const [current] = yield* ScheduledMentions.decoded(sql, [row])
@@ -251,8 +259,17 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       return "Removed"
     }))
 
-  return { change, create, find, page, remove }
+  const withdraw = (account: AccountId, requestKey: string) => sql`
+    WITH gone AS (
+      DELETE FROM scheduled_posts
+      WHERE account = ${account} AND request_key = ${storable(requestKey)} AND review <> 'approved' RETURNING media
+    ) ${freeMedia(sql)}`
+
+  return { change, create, find, page, remove, withdraw }
 }
+
+export const findOne = (sql: SqlClient.SqlClient, account: AccountId, id: bigint): Sql<ScheduledPost | undefined> =>
+  forAuthors(sql).find(account, id)
 
 /** Reads and changes for the runners that publish. */
 const forRunners = (sql: SqlClient.SqlClient) => {
@@ -274,19 +291,28 @@ const forRunners = (sql: SqlClient.SqlClient) => {
           SELECT id FROM scheduled_posts WHERE attempt_at <= clock_timestamp() ORDER BY attempt_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
         ), claimed AS (
           UPDATE scheduled_posts s SET begun = true, attempt_at = clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'
-          FROM due WHERE s.id = due.id RETURNING s.id, s.account, s.draft, s.media, s.scheduled_at
+          FROM due WHERE s.id = due.id RETURNING s.id, s.account, s.draft, s.media, s.scheduled_at, s.review, s.request_key
         ), freed AS (
           UPDATE media m SET state = ${states.stored} FROM claimed c WHERE m.id = ANY(c.media) AND m.state = ${states.scheduled}
         )
         SELECT id, account, draft, ${sql.literal(isFrozen("claimed.account"))} AS "isFrozen",
+          CASE WHEN review = 'approved' THEN request_key END AS "approvedKey",
+          review IS NULL AND EXISTS (SELECT FROM keyword_rules WHERE action <> 'flag')
+            AND NOT ${sql.literal(wasPublished)} AS "needsScreening",
           extract(epoch FROM now() - scheduled_at)::float8 * 1000 AS "lateMillis" FROM claimed`,
       // During an upgrade, an older process may not understand a draft. Others then publish it.
       (rows) => ScheduledMentions.decoded(sql, rows.filter(({ draft }) => isDraft(draft)))
     )
 
-  /** The client's key passes to the published post, so that a late repeat of its request makes no second one. */
+  /**
+   * The client's key passes to the published post, so that a late repeat of its request makes no second one. If an
+   * earlier post had the key, the pictures are unused, and expire.
+   */
   const complete = (id: bigint) => sql`
-    WITH done AS (DELETE FROM scheduled_posts WHERE id = ${id} RETURNING account, request_key)
+    WITH done AS (DELETE FROM scheduled_posts WHERE id = ${id} RETURNING account, request_key, media), unused AS (
+      UPDATE media m SET expires_at = now() + ${unusedHours}::int * interval '1 hour' FROM done
+      WHERE m.id = ANY(done.media) AND m.expires_at IS NULL AND ${sql.literal(isFree)}
+    )
     INSERT INTO write_keys (account, key, post_id)
     SELECT account, request_key, k.post_id FROM done, LATERAL (
       SELECT post_id FROM write_keys WHERE account = done.account AND key = ${publishKeyOf(id)} OFFSET 0
@@ -303,7 +329,14 @@ const forRunners = (sql: SqlClient.SqlClient) => {
     UPDATE media m SET state = ${states.scheduled}, expires_at = NULL FROM postponed
     WHERE m.id = ANY(postponed.media) AND ${sql.literal(isFree)}`
 
-  return { claim, complete, postpone, retry, untilNext }
+  const hold = (account: AccountId, id: bigint, keywords: string) =>
+    sql.withTransaction(Effect.gen(function*() {
+      yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
+      if (yield* HeldPosts.hasRoom(sql, account, id)) yield* HeldPosts.hold(sql, id, keywords)
+      else yield* FailedPosts.fail(sql, sql`id = ${id}`, "too_many_held")
+    }))
+
+  return { claim, complete, hold, postpone, retry, untilNext }
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
@@ -314,13 +347,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     create: (post: NewScheduledPost): Sql<ScheduledPost | ScheduleRefusal | "NoMedia"> => authors.create(post),
     /**
      * Undefined if the account has no such post. `Begun`: a runner has claimed the post, so it may be published.
-     * `Outdated`: another edit has replaced the basis.
+     * `Outdated`: another edit has replaced the basis. `Reviewed`: the post was held, so only its time may change, and
+     * only after its approval.
      */
     change: (
       account: AccountId,
       id: bigint,
       change: ScheduleChange
-    ): Sql<ScheduledPost | ScheduleRefusal | "Begun" | "NoMedia" | "Outdated" | undefined> =>
+    ): Sql<ScheduledPost | ScheduleRefusal | "Begun" | "NoMedia" | "Outdated" | "Reviewed" | undefined> =>
       authors.change(account, id, change),
     find: (account: AccountId, id: bigint): Sql<ScheduledPost | undefined> => authors.find(account, id),
     /** Returns a page by id, newest first. */
@@ -331,6 +365,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      */
     remove: (account: AccountId, id: bigint, keepsMedia?: boolean): Sql<"Begun" | "Removed" | undefined> =>
       authors.remove(account, id, keepsMedia),
+    /** Deletes the pending or rejected post with this key, and frees its pictures for its correction. */
+    withdraw: (account: AccountId, requestKey: string) => Effect.asVoid(authors.withdraw(account, requestKey)),
     /** Milliseconds until the next post is due; 0 or less if one is due now. Undefined if there is none. */
     untilNext: runners.untilNext,
     /** Claims posts that are due, for `claimMillis`. Afterwards another runner may try them. */
@@ -343,6 +379,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     postpone: (id: bigint, millis: number) => Effect.asVoid(runners.postpone(id, millis)),
     /** Keeps a post that cannot be published, for its author to change or delete, and notifies the author. */
     refuse: (id: bigint, failure: ScheduleFailures.Failure) => FailedPosts.fail(sql, sql`id = ${id}`, failure),
+    /** Holds a claimed post for a moderator, or refuses it if too many wait. */
+    hold: (account: AccountId, id: bigint, keywords: string): Sql<void> => runners.hold(account, id, keywords),
     /** Why the commit of a draft ended with `NotFound`. */
     explain: (account: AccountId, draft: PostDraft) => FailedPosts.explain(sql, account, draft),
     /** The groups that a draft's text may address by now. `names` are in lower case. */

@@ -34,6 +34,9 @@ it.live(
         "appeal.rejection",
         "moderation_warning",
         "owned_group.deletion",
+        "review.approval",
+        "review.pending",
+        "review.rejection",
         "role.change",
         "sanction.lift",
         "scheduled_status.failure"

@@ -47,6 +47,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../moderation/reports/ReportQueue.tsx"))
   },
   {
+    name: "held",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) => textsOf(words, "admin", admin).held,
+    Content: lazy(() => import("../moderation/held/HeldPostsSection.tsx"))
+  },
+  {
     name: "appeals",
     group: "moderation",
     may: isModerator,

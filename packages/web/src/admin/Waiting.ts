@@ -42,6 +42,7 @@ export const newlyFailing = (waiting: Waiting | undefined): ReadonlyArray<Failin
 export const countsOf = (waiting: Waiting | undefined): Readonly<Record<string, number>> =>
   waiting === undefined ? {} : {
     reports: waiting.reports,
+    held: waiting.heldPosts,
     applications: waiting.applications,
     appeals: waiting.appeals,
     status: (waiting.problems?.length ?? 0) + newlyFailing(waiting).length + (waiting.away?.length ?? 0),

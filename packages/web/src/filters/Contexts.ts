@@ -42,7 +42,10 @@ export const filterOf = (
 }
 
 /** `filterOf` for the place where the component stands. */
-export const useFilter = (post: Post | null | undefined, actions = covering): string | undefined => {
+export const useFilter = (
+  post: Partial<Pick<Post, "filtered" | "inReplyToId">> | null | undefined,
+  actions = covering
+): string | undefined => {
   const [kind, match] = [useContext(KindContext), useContext(MatchContext)]
   // A group's page shows replies as parts of their threads.
   const context = kind === "group" && post?.inReplyToId ? "thread" : contextOf(kind, match?.route.name)

@@ -84,7 +84,9 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
   )
 }
 
-export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
+export const Pictures = (
+  { post }: { readonly post: Pick<Post, "filtered" | "mediaAttachments" | "sensitive" | "spoilerText"> }
+): ReactNode => {
   const words = useWords()
   const { mediaAttachments, sensitive, spoilerText } = post
   const pictures = mediaAttachments.filter((one) => !isFile(one))

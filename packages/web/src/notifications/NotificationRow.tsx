@@ -1,5 +1,5 @@
 /** One entry of the notifications: who did what, and the post that it is about. */
-import { has } from "@rookery/domain/notifications/Notification"
+import { has, isOfUnpublished } from "@rookery/domain/notifications/Notification"
 import { textOf } from "@rookery/domain/reactions/Reactions"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
@@ -23,12 +23,12 @@ import { ReactionEmoji } from "../reactions/ReactionChips.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
-import { FailedPostRow } from "./FailedPostRow.tsx"
 import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import type { Group, Kind } from "./Groups.ts"
 import { ImportantRow } from "./ImportantRow.tsx"
 import { StaffRow } from "./StaffRow.tsx"
 import { notifiedOf } from "./Texts.ts"
+import { UnpublishedRow } from "./UnpublishedRow.tsx"
 
 const icons: Readonly<Record<Kind, IconName>> = {
   favourite: "heartFill",
@@ -193,7 +193,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
     </span>
   )
   if (group.appMessage) return <AppMessageRow message={group.appMessage} at={group.at}>{mark}</AppMessageRow>
-  if (group.kind === "scheduled_status.failure") return <FailedPostRow at={group.at}>{mark}</FailedPostRow>
+  if (isOfUnpublished(group.kind)) return <UnpublishedRow kind={group.kind} at={group.at}>{mark}</UnpublishedRow>
   if (isOfGroup(group)) return <GroupEventRow event={group} who={<Who group={group} />}>{mark}</GroupEventRow>
   if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
   if (showsPost.has(group.kind)) return <PostRow group={group}>{mark}</PostRow>

@@ -31,8 +31,8 @@ export const codeOf = (error: unknown): ErrorCodes.Code | undefined => {
   return response && read(response).code
 }
 
-/** These codes name no reason, so every reader also gets the server's English sentence. */
-const general: ReadonlyArray<ErrorCodes.Code> = ["invalid", "forbidden"]
+/** These codes name no reason, or not the refused word, so every reader also gets the server's English sentence. */
+const general: ReadonlyArray<ErrorCodes.Code> = ["invalid", "forbidden", "keyword_refused"]
 
 /** The server's sentence names the field or the value, so readers of English get it instead. */
 const detailed: ReadonlyArray<ErrorCodes.Code> = [

@@ -4,6 +4,7 @@
  */
 import type { Api, Post } from "../api/Api.ts"
 import { isMissing, unlessMissing } from "../api/Errors.ts"
+import { codeOf } from "../parts/ExplainFailure.ts"
 import type { Draft } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
 import { isBlank, partsOf, withParts } from "./drafts/ThreadParts.ts"
@@ -29,6 +30,16 @@ export class ScheduledGone extends Error {}
 /** The published beginning of the thread is deleted. Another attempt starts a new one. */
 export class ThreadGone extends Error {}
 
+/** A keyword rule holds a post for a moderator. Later posts of its thread cannot reply to it yet, so they stay a draft. */
+export class Held extends Error {
+  readonly hasRest: boolean
+
+  constructor(hasRest: boolean) {
+    super("the post waits for a moderator")
+    this.hasRest = hasRest
+  }
+}
+
 const after = (draft: Draft, post: Post): Draft => ({
   ...draft,
   // Only the first post of a thread quotes.
@@ -45,6 +56,10 @@ const sendFirst = (api: Api, progress: Progress, target: Target, steps: Steps): 
   }
   const to = draft.published === undefined ? target : { replyTo: draft.published.last }
   return sendOnce(api, { ...draft, more: undefined }, to, attempt, save).catch((error: unknown) => {
+    if (codeOf(error) === "held_for_review") {
+      steps.save(draft.more && { draft: withParts({ ...draft, quote: undefined }, draft.more) })
+      throw new Held(draft.more !== undefined)
+    }
     if (error instanceof PublishedEarlier) {
       const isThread = draft.more !== undefined || draft.published !== undefined
       steps.save({ draft: isThread ? after(draft, error.post) : draft })

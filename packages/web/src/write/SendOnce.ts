@@ -36,6 +36,8 @@ const unlessDeleted = (error: unknown): undefined => {
 /** Deletes the scheduled post that an earlier attempt may have made. Only repeating that attempt tells its id. */
 const unschedule = async (api: Api, draft: Draft, target: Target, { key, scheduledAt }: Attempt): Promise<void> => {
   const sent = await create(api, { ...draft, scheduledAt }, target, key).catch((error: unknown) => {
+    // The next request with the key replaces a held post.
+    if (codeOf(error) === "held_for_review") return
     // The server looks for the key first, so these refusals mean that it has no such post.
     if (codeOf(error) !== "too_early" && codeOf(error) !== "limit_reached") unlessDeleted(error)
   })

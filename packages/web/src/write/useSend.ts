@@ -19,7 +19,7 @@ import { checkRecipients, including, leavingOut, type Question } from "./DirectP
 import type { Draft } from "./drafts/Draft.ts"
 import { isSending, setSending, watchSending } from "./drafts/OpenDrafts.ts"
 import * as Drafts from "./drafts/StoredDrafts.ts"
-import { publishAll, ScheduledGone, ThreadGone } from "./Publish.ts"
+import { Held, publishAll, ScheduledGone, ThreadGone } from "./Publish.ts"
 import { edit, explainUnsent, remove, showPublished, type Target } from "./Send.ts"
 import { PublishedEarlier } from "./SendOnce.ts"
 
@@ -77,8 +77,19 @@ const saveEdit = async ({ api, key, locale, queries }: Sending, draft: Draft, id
   say(locale.words.write.saved)
 }
 
+/** For `catch`: the server has the held post. The composer closes, so that nobody sends the rest of a thread by mistake. */
+const unlessHeld = ({ locale: { words } }: Sending) => (error: unknown): void => {
+  if (!(error instanceof Held)) throw error
+  say(error.hasRest ? words.threads.held : words.refusals.codes.held_for_review, {
+    label: words.write.show,
+    run: () => navigate("/drafts")
+  })
+}
+
 const deliver = (sending: Sending, draft: Draft): Promise<void> =>
-  sending.target.edit === undefined ? publish(sending, draft) : saveEdit(sending, draft, sending.target.edit)
+  sending.target.edit === undefined
+    ? publish(sending, draft).catch(unlessHeld(sending))
+    : saveEdit(sending, draft, sending.target.edit)
 
 const explain = (error: unknown, locale: Locale, target: Target): string => {
   if (error instanceof PublishedEarlier) return locale.words.threads.postedEarlier

@@ -63,6 +63,23 @@ export const reports = async (
   await settle()
   await staff("GET x/admin/reports")
   await max(`DELETE x/admin/keywords/${keyword.id}?reason=Old`)
+
+  const holding = await mona("POST x/admin/keywords", { keyword: "raffle", action: "hold" })
+  await settle()
+  await servers.run("watched-tables")
+  await fay("POST v1/statuses", { status: "A raffle" }, refused)
+  await bob("POST v1/statuses", { status: "Another raffle" }, refused)
+  await fay("GET v1/notifications?types[]=review.pending")
+  const held = await mona("GET x/admin/held_posts")
+  await staff("GET x/admin/held_posts")
+  await olga.vary("x/admin/held_posts", paging)
+  const pathOf = (text: string) => `x/admin/held_posts/${held.find((one: Json) => one.text === text).id}`
+  await mona(`POST ${pathOf("A raffle")}/reject`, { reason: "Ads" })
+  await max(`POST ${pathOf("Another raffle")}/approve`)
+  await bob("GET v1/scheduled_statuses", undefined, { until: (all) => all.every(({ review }: Json) => !review) })
+  await bob("GET v1/notifications?types[]=review.approval")
+  await fay("GET v1/notifications?types[]=review.rejection")
+  await max(`DELETE x/admin/keywords/${holding.id}`)
 }
 
 export const sanctions = async ({ actor, ann, join, max, members, mona, olga, staff }: Cast) => {

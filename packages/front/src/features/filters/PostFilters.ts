@@ -6,10 +6,8 @@
  * `filtered` and expect this of `irreversible` filters. An edit is sent even if the post now matches: the client may
  * show the old text, and `filtered` tells it to hide the post.
  */
-import * as FileName from "@rookery/domain/files/FileName"
 import * as Filters from "@rookery/domain/filters/Filters"
-import * as PostText from "@rookery/domain/formatting/PostText"
-import * as Limits from "@rookery/domain/Limits"
+import * as WrittenTexts from "@rookery/domain/filters/WrittenTexts"
 import * as Links from "@rookery/domain/links/Links"
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -32,36 +30,20 @@ export const usualContexts: Readonly<Record<DisplayContext, Filters.FilterContex
 /** Texts of posts as filters need them. All viewers of a live event share one entry, and so do all steps of a read. */
 const texts = new WeakMap<Hydrated, string>()
 
-/**
- * Cuts a description that folding would make huge: it turns U+FDFA into 18 characters. Ordinary text grows three times
- * at most.
- */
-const shortened = (description: string): string =>
-  description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
-
-/** All texts that the author wrote, and `more`, as `Filters.matchesOf` needs them. */
-export const textOfPost = ({ media, parts, poll, spoiler, text }: Post, more: ReadonlyArray<string> = []): string =>
-  Filters.textOf([
-    spoiler,
-    PostText.wordsOf({ text, parts }),
-    ...(poll?.options ?? []),
-    ...media.map(({ description }) => shortened(description ?? "")),
-    ...media.flatMap(({ file }) => file ? [file.name, FileName.wordsOf(file.name)] : []),
-    ...more
-  ])
-
 const cardTextsOf = (post: Post): ReadonlyArray<string> => {
   const card = post.parts === undefined ? undefined : Parts.read(post.parts).card
   return card === undefined || Links.targetOf(post, card) === undefined
     ? []
-    : [card.title, card.description, card.siteName, card.authorName, card.picture?.description ?? ""].map(shortened)
+    : [card.title, card.description, card.siteName, card.authorName, card.picture?.description ?? ""].map(
+      WrittenTexts.shortened
+    )
 }
 
 const textOf = (item: Hydrated): string => {
   const known = texts.get(item)
   if (known !== undefined) return known
   const { post } = item.rendered
-  const made = textOfPost(post, cardTextsOf(post))
+  const made = WrittenTexts.of(post, cardTextsOf(post))
   texts.set(item, made)
   return made
 }
@@ -75,7 +57,7 @@ export const matchesOf = (
 ): ReadonlyArray<Filters.FilterMatch> => {
   const shown = item.inner ?? item
   if (shown.author.row.id === viewer.id) return []
-  const text = liveCard === undefined ? textOf(shown) : textOfPost(shown.rendered.post, liveCard)
+  const text = liveCard === undefined ? textOf(shown) : WrittenTexts.of(shown.rendered.post, liveCard)
   return Filters.matchesOf(matcher, String(shown.rendered.id), text, Date.now())
 }
 

@@ -1,7 +1,7 @@
 /** A notification as one sentence and the page that it leads to: for push, mail, and apps that do not know its kind. */
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { RecordedKind } from "@rookery/domain/moderation/Sanctions"
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import { isOfUnpublished, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
 import type { Words } from "@rookery/domain/words/Words"
@@ -68,6 +68,7 @@ export const pathOf = (about: About): string => {
   if (type === "follow_request") return "/follow-requests"
   if (type === "admin.appeal") return "/admin/appeals"
   if (sanction && sanction.target_account.group !== true) return "/settings/sanctions"
-  if (type === "scheduled_status.failure") return "/drafts"
+  if (type === "review.approval") return `/@${account.acct}`
+  if (isOfUnpublished(type)) return "/drafts"
   return type === "follow" ? `/@${account.acct}` : "/notifications"
 }

@@ -51,7 +51,7 @@ const shared = () => ({
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
   important: about(optional(Flag), "True if the post of a `status`, `mention` or `quote` is important in its group"),
   app_message: about(optional(AppMessage), "For the type `app.message`, whose account is the caller's own"),
-  scheduled_status: about(optional(object({ id: Id })), "For the type `scheduled_status.failure`"),
+  scheduled_status: about(optional(object({ id: Id })), "For the types `scheduled_status.failure` and `review.…`"),
   fallback: about(
     optional(object({ title: Text, summary: orNull(Text), details: orNull(Text) })),
     "What to show for a type that is not among `supported_types`"

@@ -18,7 +18,7 @@ const shared: Readonly<Record<string, ReadonlyArray<string>>> = {
 /** The same below `admin`. */
 const ofStaff: Readonly<Record<string, ReadonlyArray<string>>> = {
   "accounts": ["applications", "appeals", "batches", "invitations", "personal_invitations", "sign_up_hold"],
-  "reports": ["keywords", "posts", "log"],
+  "reports": ["keywords", "held_posts", "posts", "log"],
   "blocks": ["canonical_email_blocks", "email_domain_blocks", "ip_blocks"],
   "content": ["announcements", "documents", "emoji", "logo", "preview", "rules"],
   "figures": ["dimensions", "measures", "retention", "overview", "cluster", "for_you"],

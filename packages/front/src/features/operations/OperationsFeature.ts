@@ -4,6 +4,7 @@ import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import type * as HeldPostFeature from "../moderation/held/HeldPostFeature.ts"
 import * as AdminFigureRoutes from "./AdminFigureRoutes.ts"
 import * as ClockRoute from "./ClockRoute.ts"
 import * as DoctorRoutes from "./DoctorRoutes.ts"
@@ -19,7 +20,7 @@ interface Operations extends Feature {
 }
 
 export const make = (
-  deps: Deps & DoctorRoutes.Needs,
+  deps: Deps & DoctorRoutes.Needs & HeldPostFeature.Shared,
   isDraining: () => boolean
 ): Effect.Effect<Operations, never, AttachmentStore | ClockRoute.Stores | OverviewRoute.Stores | Scope.Scope> => {
   const readiness = Readiness.make({ ...deps, isDraining })

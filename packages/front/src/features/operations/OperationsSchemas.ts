@@ -49,7 +49,7 @@ export const Overview = entity(
   "Overview",
   "What waits for the staff. Only admins get `problems`, `away`, `failing_jobs` and `last_backup_at`",
   () => ({
-    ...each(["reports", "applications", "appeals"], Count),
+    ...each(["reports", "held_posts", "applications", "appeals"], Count),
     sign_up_hold: about(
       optional(object({
         active: Flag,

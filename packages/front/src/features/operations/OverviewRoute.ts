@@ -17,9 +17,11 @@ import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
+import type { HeldQueue } from "../moderation/held/HeldQueue.ts"
 import * as OperationsSchemas from "./OperationsSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
+  readonly heldQueue: HeldQueue
   readonly readiness: Effect.Effect<State>
 }
 
@@ -37,7 +39,7 @@ const newest = { before: undefined, after: undefined, limit: 100 }
 const decode = Input.decoder(Schema.Struct({ language: Schema.optionalKey(Schema.String) }))
 
 const doc = {
-  summary: `What waits for the staff. Applications and appeals are counted up to ${newest.limit}`,
+  summary: `What waits for the staff. Held posts, applications and appeals are counted up to ${newest.limit}`,
   input: decode,
   fields: { language: "The language of the texts of problems, such as `de`. Default: English" },
   answer: OperationsSchemas.Overview
@@ -76,6 +78,7 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
         const currentHold = yield* hold.current
         return Answer.json({
           reports: yield* moderation.openReportCount(me.id),
+          held_posts: (yield* deps.heldQueue.page(newest)).length,
           applications: (yield* search.find({ status: "pending" }, newest)).length,
           appeals: (yield* sanctions.appealed("pending", newest)).length,
           ...(currentHold && { sign_up_hold: holdOf(currentHold) }),

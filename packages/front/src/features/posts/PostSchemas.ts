@@ -1,4 +1,5 @@
 /** Describes posts as StatusJson.ts and the modules around it render them. */
+import { reviews } from "@rookery/domain/moderation/Keywords"
 import * as Audience from "@rookery/domain/posts/Audience"
 import { policies } from "@rookery/domain/posts/Policies"
 import { visibilities } from "@rookery/domain/posts/Post"
@@ -168,6 +169,7 @@ export const ScheduledStatus = entity("ScheduledStatus", "A post that the server
   id: Id,
   scheduled_at: Time,
   failure: about(optional(object({ code: oneOf(failures), message: Text })), "Why the post was not published"),
+  review: about(optional(oneOf(reviews)), "Only if a keyword rule has held the post for a moderator"),
   params: object({
     ...source(),
     spoiler_text: Text,

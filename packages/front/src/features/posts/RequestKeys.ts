@@ -7,6 +7,8 @@ const sevenCharacters = (): string => randomInt(36 ** 7).toString(36).padStart(7
 /** 72 random bits, for one account and one day. Postgres stores and logs a key twice, and pads it after 15 bytes. */
 export const random = (): string => `r${sevenCharacters()}${sevenCharacters()}`
 
+export const isRandom = (key: string): boolean => key.startsWith("r")
+
 /** The key comes from the client's `Idempotency-Key`, or is random. */
 export const of = (request: Request): string => {
   const key = request.headers["idempotency-key"]

@@ -22,6 +22,7 @@ import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaInput from "../media/MediaInput.ts"
+import * as Screening from "../moderation/held/Screening.ts"
 import * as QuirkEdits from "../phoneApps/QuirkEdits.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
@@ -40,6 +41,7 @@ type Needs =
   & ClipsInPosts.Needs
   & GroupInput.Needs
   & NewMembers.Needs
+  & Screening.Needs
   & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
 const replaces = (input: StatusInput.StatusInput): boolean => typeof input.status === "string"
@@ -111,6 +113,8 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const feeds = yield* FeedInput.partsOf(identity, input, current.visibility)
   const decided = { ...feeds, ...formatParts, ...quoting, ...replying, ...placed.parts }
   const parts = yield* PartsInput.patchOf(deps, { identity, before: current.parts }, input, decided)
+  const newPoll = poll === undefined ? current.poll : poll ?? undefined
+  yield* Screening.checkEdit(deps, current, { text, ...format, spoiler, poll: newPoll }, media)
   return yield* deps.calls.edit(id, {
     by: me.id,
     basedOn: current.version,

@@ -1,5 +1,5 @@
 /** The content of a push message: Mastodon's fields, two for the web app, and the link of an app's message. */
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import { isOfUnpublished, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import { wordsIn } from "@rookery/domain/words/Words"
 import { coveringFilter, type WithMatches } from "../filters/PostFilters.ts"
 import * as Headline from "../notifications/Headline.ts"
@@ -40,7 +40,7 @@ const bodyMax = 140
 /** What a content warning or a filter covers stays covered on the lock screen. */
 const bodyOf = ({ account, app_message: message, report, status, type }: Shown): string => {
   if (message !== undefined) return message.text
-  if (type === "moderation_warning" || type === "scheduled_status.failure") return ""
+  if (type === "moderation_warning" || isOfUnpublished(type)) return ""
   if (report !== undefined) return report.target_account === null ? "" : `@${report.target_account.acct}`
   if (status === null) return `@${account.acct}`
   return coveringFilter(status, "notifications") ?? (status.spoiler_text || PlainText.ofHtml(status.content))

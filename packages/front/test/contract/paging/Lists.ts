@@ -91,6 +91,15 @@ const ofAppReports = Effect.fnUntraced(function*(client, owner) {
   return { "GET /api/x/app/reports": { path: "/api/x/app/reports", token: secret } }
 })
 
+const ofHeldPosts = Effect.fnUntraced(function*(client, { token }) {
+  yield* client.ok("POST", "/api/x/admin/keywords", { token, json: { keyword: "raffle", action: "hold" } })
+  const author = yield* client.signUp("rita")
+  for (const n of five) {
+    yield* client.call("POST", "/api/v1/statuses", { token: author.token, json: { status: `raffle ${n}` } })
+  }
+  return { "GET /api/x/admin/held_posts": { path: "/api/x/admin/held_posts", token } }
+})
+
 const ofOwner = Effect.fnUntraced(function*(client) {
   const { token } = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
   const feeds = yield* ofFeeds(client, { token })
@@ -230,6 +239,7 @@ export const make = (client: Client) =>
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
       "GET /api/x/admin/log": monas("/api/x/admin/log"),
       ...yield* ofGroups(client, yield* client.signUp("tess"), mona, friends),
+      ...yield* ofHeldPosts(client, mona),
       ...yield* ofOwner(client)
     }
     return lists

@@ -108,6 +108,9 @@ admin     admin:read                         GET    x/figures
 admin     admin:read                         GET    x/for_you
 moderator admin:read:accounts                GET    x/groups
 moderator admin:read                         GET    x/groups/:id/timeline
+moderator admin:read:reports                 GET    x/held_posts
+moderator admin:write:reports                POST   x/held_posts/:id/approve
+moderator admin:write:reports                POST   x/held_posts/:id/reject
 moderator admin:read:accounts                GET    x/invitations
 moderator admin:write:accounts               POST   x/invitations/:id/revoke
 moderator admin:read:reports                 GET    x/keywords

@@ -64,8 +64,7 @@ it.live("unknown parts survive publishing, scheduling and edits, and the API sho
       yield* (yield* ScheduledPostStore).create({
         account: by,
         draft,
-        scheduledAt: Date.now(),
-        leadMillis: -60_000,
+        time: { scheduledAt: Date.now(), leadMillis: -60_000 },
         requestKey: "due"
       })
       const [newest] = yield* eventually(

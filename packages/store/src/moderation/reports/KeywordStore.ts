@@ -6,6 +6,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
+import type { Rule } from "@rookery/domain/moderation/Keywords"
 import { flaggedMax, flaggedPerAccountMax } from "@rookery/domain/moderation/Reports"
 import type { Post } from "@rookery/domain/posts/Post"
 import { Context, Effect } from "effect"
@@ -19,12 +20,6 @@ import { changeKinds } from "../../posts/PostChanges.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
-
-export interface KeywordRule {
-  readonly id: bigint
-  readonly keyword: string
-  readonly wholeWord: boolean
-}
 
 export interface CheckResult {
   readonly flagged: number
@@ -58,9 +53,9 @@ interface Page {
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  const columns = sql.literal(`id, keyword, whole_word AS "wholeWord"`)
+  const columns = sql.literal(`id, keyword, whole_word AS "wholeWord", coalesce(action, 'flag') AS action`)
   /** Newest first. */
-  const all = sql<KeywordRule>`SELECT ${columns} FROM keyword_rules ORDER BY id DESC`
+  const all = sql<Rule>`SELECT ${columns} FROM keyword_rules ORDER BY id DESC`
 
   const lockProgress = sql<Progress>`
     SELECT arrived::text, post_id AS "postId", floor, millis_of(now()) + ${sql.literal(IdLead.ofAllProcesses)} AS now,
@@ -88,13 +83,22 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       FROM page`
   }
 
+  /**
+   * A post's open reports cover its edit unless that has a further keyword. The limit for one account does not stop the
+   * report of such an edit, since a post has few edits.
+   */
   const flag = ({ author, id }: Post, comment: string) =>
     Effect.map(
       sql<{ isKnown: boolean; hasRoom: boolean }>`
-        WITH open AS (
-          SELECT count(*) FILTER (WHERE target = ${author} AND ${id}::bigint = ANY(posts)) > 0 AS "isKnown",
-            count(*) FILTER (WHERE target = ${author}) < ${flaggedPerAccountMax} AND count(*) < ${flaggedMax} AS "hasRoom"
+        WITH automatic AS (
+          SELECT target = ${author} AS of_author, target = ${author} AND ${id}::bigint = ANY(posts) AS of_post, comment
           FROM reports WHERE automatic AND resolved_at IS NULL
+        ), open AS (
+          SELECT coalesce(string_to_array(string_agg(comment, ', ') FILTER (WHERE of_post), ', ')
+              @> string_to_array(${storable(comment)}::text, ', '), false) AS "isKnown",
+            (count(*) FILTER (WHERE of_post) > 0 OR count(*) FILTER (WHERE of_author) < ${flaggedPerAccountMax})
+              AND count(*) < ${flaggedMax} AS "hasRoom"
+          FROM automatic
         ), made AS (
           INSERT INTO reports (target, category, comment, posts, automatic)
           SELECT ${author}::bigint, 0, ${
@@ -135,30 +139,32 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * `problemWith` gets the existing rules while no other can be added. If it returns a text, so does this function.
      */
     add: (
-      { keyword, wholeWord }: Omit<KeywordRule, "id">,
+      { action, keyword, wholeWord }: Omit<Rule, "id">,
       audit: AuditInfo,
-      problemWith: (others: ReadonlyArray<KeywordRule>) => string | undefined
-    ): Sql<KeywordRule | string> =>
+      problemWith: (others: ReadonlyArray<Rule>) => string | undefined
+    ): Sql<Rule | string> =>
       sql.withTransaction(Effect.gen(function*() {
         yield* sql`LOCK TABLE keyword_rules IN SHARE ROW EXCLUSIVE MODE`
         const problem = problemWith(yield* all)
         if (problem !== undefined) return problem
-        const [rule] = yield* sql<KeywordRule>`
-          INSERT INTO keyword_rules (keyword, whole_word) VALUES (${
+        const [rule] = yield* sql<Rule>`
+          INSERT INTO keyword_rules (keyword, whole_word, action) VALUES (${
             storable(keyword)
-          }, ${wholeWord}) RETURNING ${columns}`
-        yield* ModerationLog.record(sql, audit, "add_keyword", { subject: keyword })
+          }, ${wholeWord}, ${action}) RETURNING ${columns}`
+        yield* ModerationLog.record(sql, audit, action === "flag" ? "add_keyword" : `add_${action}_keyword`, {
+          subject: keyword
+        })
         return rule!
       })),
     remove: (id: bigint, audit: AuditInfo): Sql<boolean> =>
       sql.withTransaction(Effect.gen(function*() {
-        const [rule] = yield* sql<KeywordRule>`DELETE FROM keyword_rules WHERE id = ${id} RETURNING ${columns}`
+        const [rule] = yield* sql<Rule>`DELETE FROM keyword_rules WHERE id = ${id} RETURNING ${columns}`
         if (rule !== undefined) yield* ModerationLog.record(sql, audit, "remove_keyword", { subject: rule.keyword })
         return rule !== undefined
       })),
     /**
      * Checks the next posts of this datacenter, except direct ones. A post for which `commentFor` returns a text gets a
-     * report without evidence, unless it has an open one by a keyword rule. Each version is checked once, by one
+     * report without evidence, unless open ones name its keywords. Each version is checked once, by one
      * process.
      */
     check: (commentFor: (post: Post) => string | undefined): Sql<CheckResult> => sql.withTransaction(check(commentFor))

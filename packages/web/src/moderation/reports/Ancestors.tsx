@@ -45,7 +45,7 @@ const Withheld = ({ above, depth = 1, id }: WithheldProps): ReactNode => {
   )
 }
 
-const Parent = ({ id }: { readonly id: string }): ReactNode => {
+export const Parent = ({ id }: { readonly id: string }): ReactNode => {
   const query = useQuery(postQuery(useApi(), id))
   return isMissing(query.error) ? <Withheld id={id} /> : (
     <Loaded query={query}>

@@ -1,5 +1,6 @@
 /** The keyword rules, and for the owner how long reported content is kept. */
 import { keywordMax } from "@rookery/domain/filters/Filters"
+import { actions } from "@rookery/domain/moderation/Keywords"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Split } from "../../admin/Panel.tsx"
@@ -53,7 +54,11 @@ export default function KeywordSection(): ReactNode {
     event.preventDefault()
     const form = event.currentTarget
     const data = new FormData(form)
-    void change("POST", "keywords", { keyword: data.get("keyword"), wholeWord: data.has("whole") })
+    void change("POST", "keywords", {
+      keyword: data.get("keyword"),
+      wholeWord: data.has("whole"),
+      action: data.get("action")
+    })
       .then((isDone) => isDone && form.reset())
   }
   return (
@@ -80,6 +85,18 @@ export default function KeywordSection(): ReactNode {
                 <span>{texts.wholeWord}</span>
               </label>
             </div>
+            <fieldset className="field">
+              <legend>{texts.keywordAction}</legend>
+              {actions.map((action) => (
+                <label key={action} className="choice">
+                  <input type="radio" name="action" value={action} defaultChecked={action === "flag"} />
+                  <span>
+                    {texts.keywordActions[action].title}
+                    <span className="field-hint">{texts.keywordActions[action].hint}</span>
+                  </span>
+                </label>
+              ))}
+            </fieldset>
             <button className="button button-main">{texts.addKeyword}</button>
           </form>
           {isOwner(own) && <Retention />}
@@ -90,10 +107,11 @@ export default function KeywordSection(): ReactNode {
         {(rules) =>
           rules.length === 0 ?
             <p className="list-end">{texts.noKeywords}</p> :
-            rules.map(({ id, keyword, wholeWord }) => (
+            rules.map(({ action, id, keyword, wholeWord }) => (
               <div key={id} className="line">
                 <span>
-                  <bdi>{keyword}</bdi> {wholeWord && <span className="tag">{texts.wholeWord}</span>}
+                  <bdi>{keyword}</bdi> <span className="tag">{texts.keywordActions[action].title}</span>{" "}
+                  {wholeWord && <span className="tag">{texts.wholeWord}</span>}
                 </span>
                 <button
                   type="button"

@@ -34,6 +34,11 @@ export const notified: AreaTexts["notified"] = {
     other: "# رد على منشورك"
   }),
   fromApp: (name: string) => `إشعار من ${name}`,
+  review: {
+    "review.pending": "منشورك بانتظار موافقة مشرف",
+    "review.approval": "وافق مشرف على منشورك",
+    "review.rejection": "رفض مشرف منشورك"
+  },
   notPublished: "لم يُنشر منشورك المجدول",
   failure: {
     kept: "لم يُنشر. سيُحذف بعد 30 يومًا من موعده ما لم تختر موعدًا جديدًا.",
@@ -43,6 +48,8 @@ export const notified: AreaTexts["notified"] = {
     quote_refused: "لم يعد بإمكانك اقتباس هذا المنشور.",
     group_refused: "لم يعد بإمكانك النشر في هذه المجموعة.",
     unclear_audience: "يبدأ النص باسم مجموعة خاصة.",
+    keyword_refused: "يحتوي هذا المنشور على كلمة لا تسمح بها قواعد الخادم.",
+    too_many_held: "يحتاج هذا المنشور إلى موافقة، والمنشورات المنتظرة كثيرة جدًا. حاول لاحقًا.",
     attachment_gone: "أحد المرفقات لم يعد موجودًا.",
     unreachable: "تعذّر على الخادم التحقق ممن يمكنه الرد على المنشور أو اقتباسه.",
     restored: "استُعيد الخادم من نسخة احتياطية. تحقق مما إذا كان المنشور قد ظهر بالفعل.",

@@ -24,6 +24,7 @@ export const admin = {
     server: "Einstellungen und Status"
   },
   cluster: { title: "Cluster", hint: "Zellen, Prozesse, Shards und Aktoren, live" },
+  held: { title: "Zurückgehaltene Beiträge", hint: "Beiträge, die erst nach deiner Freigabe erscheinen" },
   hints: {
     reports: "Was Mitglieder und Stichwortregeln gemeldet haben",
     appeals: "Mitglieder, die um das Aufheben einer Maßnahme bitten",

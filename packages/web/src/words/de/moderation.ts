@@ -14,7 +14,7 @@ export const moderation = {
   categories: { spam: "Spam", legal: "Rechtliches", other: "Anderes", violation: "Gegen die Regeln" },
   posts: counted("de", { one: "# Beitrag", other: "# Beiträge" }),
   keywords: "Stichwortregeln",
-  keywordsHint: "Beiträge automatisch melden",
+  keywordsHint: "Beiträge melden, zurückhalten oder abweisen",
   reportedPosts: "Gemeldete Beiträge",
   noPosts: "Die Meldung nennt keine Beiträge, oder sie sind gelöscht.",
   open: "Offen",

@@ -21,6 +21,11 @@ export const notified = {
   reacted: (who: string, emoji: string) => `${who} hat mit ${emoji} auf deinen Beitrag reagiert`,
   replies: counted("de", { one: "# Antwort auf deinen Beitrag", other: "# Antworten auf deinen Beitrag" }),
   fromApp: (name: string) => `Mitteilung von ${name}`,
+  review: {
+    "review.pending": "Dein Beitrag wartet auf die Freigabe durch die Moderation",
+    "review.approval": "Die Moderation hat deinen Beitrag freigegeben",
+    "review.rejection": "Die Moderation hat deinen Beitrag abgelehnt"
+  },
   notPublished: "Dein geplanter Beitrag wurde nicht veröffentlicht",
   failure: {
     kept: "Nicht veröffentlicht. Der Beitrag wird 30 Tage nach seinem Termin gelöscht, wenn du keinen neuen wählst.",
@@ -30,6 +35,9 @@ export const notified = {
     quote_refused: "Du kannst diesen Beitrag nicht mehr zitieren.",
     group_refused: "Du kannst in dieser Gruppe nicht mehr posten.",
     unclear_audience: "Der Text beginnt mit dem Namen einer privaten Gruppe.",
+    keyword_refused: "Dieser Beitrag enthält ein Wort, das die Serverregeln nicht erlauben.",
+    too_many_held:
+      "Dieser Beitrag braucht eine Freigabe, und darauf warten schon zu viele Beiträge. Versuch es später noch einmal.",
     attachment_gone: "Ein Anhang fehlt.",
     unreachable: "Der Server konnte nicht prüfen, wer auf den Beitrag antworten oder ihn zitieren darf.",
     restored: "Der Server wurde aus einer Sicherung wiederhergestellt. Prüfe, ob der Beitrag schon erschienen ist.",

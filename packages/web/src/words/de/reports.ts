@@ -37,10 +37,29 @@ export const reports = {
   keptUntil: (day: string) => `Nur die Moderation sieht diese Kopie. Sie wird am ${day} gelöscht.`,
   notKept: "Es gibt keine Kopie. Du siehst den heutigen Stand.",
   keywordsAbout:
-    "Ein neuer oder bearbeiteter Beitrag mit einem dieser Stichwörter wird gemeldet. Er bleibt sichtbar, und niemand außer der Moderation erfährt davon. Direktnachrichten werden nie gelesen.",
+    "Neue und bearbeitete Beiträge werden auf diese Stichwörter geprüft. Direktnachrichten und private Gruppen werden nie gelesen.",
   keyword: "Stichwort oder Wortfolge",
   wholeWord: "Nur ganzes Wort",
+  keywordAction: "Was mit einem solchen Beitrag geschieht",
+  keywordActions: {
+    flag: { title: "Melden", hint: "Der Beitrag erscheint und wird gemeldet. Die Person erfährt davon nichts." },
+    hold: {
+      title: "Zurückhalten",
+      hint: "Der Beitrag erscheint erst nach der Freigabe. Eine Bearbeitung wird abgewiesen."
+    },
+    refuse: { title: "Abweisen", hint: "Der Beitrag wird nicht angenommen, und die Person sieht das Stichwort." }
+  },
   addKeyword: "Stichwort hinzufügen",
   noKeywords: "Noch keine Stichwörter",
+  held: {
+    empty: "Keine Beiträge warten",
+    keywords: "Zurückgehalten wegen:",
+    parent: "Der beantwortete Beitrag",
+    quoted: "Der zitierte Beitrag",
+    approve: "Freigeben",
+    approveHint: "Der Beitrag wird so veröffentlicht, wie du ihn siehst: jetzt oder zur geplanten Zeit.",
+    reject: "Ablehnen",
+    rejectHint: "Die Person erfährt, dass ihr Beitrag abgelehnt wurde. Deine Begründung sieht nur die Moderation."
+  },
   evidenceDays: "Tage, die gemeldete Inhalte nach dem Erledigen aufbewahrt werden"
 }

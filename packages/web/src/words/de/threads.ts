@@ -12,6 +12,8 @@ export const threads: Words["threads"] = {
     one: "# Beitrag dieses Threads ist schon veröffentlicht. Der Rest schließt daran an.",
     other: "# Beiträge dieses Threads sind schon veröffentlicht. Der Rest schließt daran an."
   }),
+  held:
+    "Ein Beitrag deines Threads wartet auf die Freigabe. Die späteren Beiträge liegen in deinen Entwürfen. Sobald er erscheint, kopier sie in Antworten darauf.",
   scheduledGone:
     "Der geplante Beitrag wurde inzwischen veröffentlicht oder gelöscht. Deine Änderungen sind noch hier, und du kannst sie als neuen Beitrag senden.",
   postedEarlier:

@@ -24,6 +24,7 @@ export const admin = {
     server: "Settings and status"
   },
   cluster: { title: "Cluster", hint: "Cells, processes, shards and actors, live" },
+  held: { title: "Held posts", hint: "Posts that appear only if you approve them" },
   hints: {
     reports: "What members and keyword rules have flagged",
     appeals: "Members who ask to lift a sanction",

@@ -14,7 +14,7 @@ export const moderation = {
   categories: { spam: "Spam", legal: "Legal", other: "Other", violation: "Against the rules" },
   posts: counted("en", { one: "# post", other: "# posts" }),
   keywords: "Keyword rules",
-  keywordsHint: "Flag posts for moderators",
+  keywordsHint: "Flag, hold or refuse posts",
   reportedPosts: "Reported posts",
   noPosts: "This report includes no posts, or they have been deleted.",
   open: "Open",

@@ -26,6 +26,11 @@ export const notified = {
   reacted: (who: string, emoji: string) => `${who} reacted to your post with ${emoji}`,
   replies: counted("en", { one: "# reply to your post", other: "# replies to your post" }),
   fromApp: (name: string) => `Message from ${name}`,
+  review: {
+    "review.pending": "Your post is waiting for a moderator’s approval",
+    "review.approval": "A moderator approved your post",
+    "review.rejection": "A moderator rejected your post"
+  },
   notPublished: "Your scheduled post was not published",
   failure: {
     kept: "Not published. It is deleted 30 days after its time, unless you choose a new time.",
@@ -35,6 +40,8 @@ export const notified = {
     quote_refused: "You can no longer quote this post.",
     group_refused: "You can no longer post in this group.",
     unclear_audience: "The text begins with the name of a private group.",
+    keyword_refused: "This post has a word that the server’s rules don’t allow.",
+    too_many_held: "This post needs a moderator’s approval, and too many posts are waiting for that. Try again later.",
     attachment_gone: "An attachment is gone.",
     unreachable: "The server could not check who may reply to the post or quote it.",
     restored: "The server was restored from a backup. Check whether the post has already appeared.",

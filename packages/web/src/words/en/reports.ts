@@ -38,10 +38,26 @@ export const reports = {
   keptUntil: (day: string) => `Only moderators see this copy. It will be erased on ${day}.`,
   notKept: "No copy is kept. You see what exists today.",
   keywordsAbout:
-    "A new or edited post that contains one of these keywords becomes a report. The post stays visible, and its author isn’t told. Direct messages are never read.",
+    "New and edited posts are checked for these keywords. Direct messages and private groups are never read.",
   keyword: "Keyword or phrase",
   wholeWord: "Whole word only",
+  keywordAction: "What happens to a post with it",
+  keywordActions: {
+    flag: { title: "Flag", hint: "The post appears and becomes a report. Its author isn’t told." },
+    hold: { title: "Hold", hint: "The post appears only after a moderator approves it. An edit is refused." },
+    refuse: { title: "Refuse", hint: "The post isn’t accepted, and its author is shown the keyword." }
+  },
   addKeyword: "Add keyword",
   noKeywords: "No keywords yet",
+  held: {
+    empty: "No posts are waiting",
+    keywords: "Held for:",
+    parent: "The post it replies to",
+    quoted: "The post it quotes",
+    approve: "Approve",
+    approveHint: "The post is published as you see it, now or at its scheduled time.",
+    reject: "Reject",
+    rejectHint: "The author is told that the post was rejected. Only the staff sees your reason."
+  },
   evidenceDays: "Days to keep reported content after a report is resolved"
 }

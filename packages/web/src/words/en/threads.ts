@@ -11,6 +11,8 @@ export const threads = {
     one: "# post of this thread is already published. The rest will follow it.",
     other: "# posts of this thread are already published. The rest will follow them."
   }),
+  held:
+    "One post of your thread is waiting for a moderator’s approval. The later posts are in your drafts. Once it appears, copy them into replies to it.",
   scheduledGone:
     "The scheduled post has been published or deleted in the meantime. Your changes are still here, and can be sent as a new post.",
   postedEarlier:

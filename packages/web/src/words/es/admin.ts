@@ -24,6 +24,7 @@ export const admin = {
     server: "Ajustes y estado"
   },
   cluster: { title: "Clúster", hint: "Celdas, procesos, shards y actores, en vivo" },
+  held: { title: "Publicaciones retenidas", hint: "Publicaciones que solo aparecen si las apruebas" },
   hints: {
     reports: "Lo que han señalado los miembros y las reglas de palabras clave",
     appeals: "Miembros que piden levantar una sanción",

@@ -14,7 +14,7 @@ export const moderation = {
   categories: { spam: "Spam", legal: "Legal", other: "Otro motivo", violation: "Contra las normas" },
   posts: counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" }),
   keywords: "Palabras clave",
-  keywordsHint: "Marca publicaciones para moderación",
+  keywordsHint: "Marca, retén o impide publicaciones",
   reportedPosts: "Publicaciones denunciadas",
   noPosts: "La denuncia no incluye publicaciones, o ya se eliminaron.",
   open: "Abierta",

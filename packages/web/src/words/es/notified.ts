@@ -21,6 +21,11 @@ export const notified = {
   reacted: (who: string, emoji: string) => `${who} reaccionó con ${emoji} a tu publicación`,
   replies: counted("es", { one: "# respuesta a tu publicación", other: "# respuestas a tu publicación" }),
   fromApp: (name: string) => `Aviso de ${name}`,
+  review: {
+    "review.pending": "Tu publicación espera la aprobación de un moderador",
+    "review.approval": "Un moderador aprobó tu publicación",
+    "review.rejection": "Un moderador rechazó tu publicación"
+  },
   notPublished: "Tu publicación programada no se publicó",
   failure: {
     kept: "No se publicó. Se eliminará 30 días después de su fecha, salvo que elijas otra.",
@@ -30,6 +35,8 @@ export const notified = {
     quote_refused: "Ya no puedes citar esta publicación.",
     group_refused: "Ya no puedes publicar en este grupo.",
     unclear_audience: "El texto empieza con el nombre de un grupo privado.",
+    keyword_refused: "Esta publicación contiene una palabra que las reglas del servidor no permiten.",
+    too_many_held: "Esta publicación necesita aprobación y ya hay demasiadas en espera. Inténtalo más tarde.",
     attachment_gone: "Falta un adjunto.",
     unreachable: "El servidor no pudo comprobar quién puede responder a la publicación o citarla.",
     restored: "El servidor se restauró desde una copia de seguridad. Comprueba si la publicación ya apareció.",

@@ -37,10 +37,26 @@ export const reports = {
   keptUntil: (day: string) => `Solo el equipo de moderación ve esta copia. Se borrará el ${day}.`,
   notKept: "No se conserva ninguna copia. Ves lo que existe hoy.",
   keywordsAbout:
-    "Una publicación nueva o editada que contenga una de estas palabras genera una denuncia. Sigue visible y no se avisa a su autor. Los mensajes directos nunca se leen.",
+    "Se buscan estas palabras en las publicaciones nuevas y editadas. Los mensajes directos y los grupos privados nunca se leen.",
   keyword: "Palabra o frase",
   wholeWord: "Solo la palabra completa",
+  keywordAction: "Qué pasa con una publicación que la contiene",
+  keywordActions: {
+    flag: { title: "Marcar", hint: "Aparece y genera una denuncia. No se avisa a su autor." },
+    hold: { title: "Retener", hint: "Solo aparece cuando un moderador la aprueba. Una edición no se admite." },
+    refuse: { title: "No admitir", hint: "No se acepta, y su autor ve la palabra." }
+  },
   addKeyword: "Añadir palabra",
   noKeywords: "Aún no hay palabras clave",
+  held: {
+    empty: "No hay publicaciones en espera",
+    keywords: "Retenida por:",
+    parent: "La publicación a la que responde",
+    quoted: "La publicación que cita",
+    approve: "Aprobar",
+    approveHint: "Se publica tal como la ves, ahora o a la hora programada.",
+    reject: "Rechazar",
+    rejectHint: "Se avisa a su autor del rechazo. Solo el equipo ve tu motivo."
+  },
   evidenceDays: "Días que se conserva el contenido denunciado tras resolver la denuncia"
 }

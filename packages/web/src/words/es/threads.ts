@@ -12,6 +12,8 @@ export const threads: Words["threads"] = {
     one: "Ya hay # publicación de este hilo. El resto irá a continuación.",
     other: "Ya hay # publicaciones de este hilo. El resto irá a continuación."
   }),
+  held:
+    "Una publicación de tu hilo espera aprobación. Las siguientes están en tus borradores. Cuando aparezca, cópialas en respuestas a ella.",
   scheduledGone:
     "La publicación programada ya se publicó o se eliminó. Tus cambios siguen aquí y puedes enviarlos como una publicación nueva.",
   postedEarlier: "Tu versión anterior sí se publicó. Tus cambios siguen aquí: publícalos también o quítalos.",

@@ -24,6 +24,7 @@ export const admin = {
     server: "設定と状態"
   },
   cluster: { title: "クラスター", hint: "セル、プロセス、シャード、アクターの現在の状況" },
+  held: { title: "保留中の投稿", hint: "承認すると公開される投稿" },
   hints: {
     reports: "メンバーやキーワードルールからの通報",
     appeals: "措置の解除を求めているメンバー",

@@ -15,7 +15,7 @@ export const moderation: AreaTexts["moderation"] = {
   categories: { spam: "スパム", legal: "法律違反", other: "その他", violation: "ルール違反" },
   posts: counted("ja", { other: "投稿#件" }),
   keywords: "キーワードルール",
-  keywordsHint: "投稿を自動で通報",
+  keywordsHint: "投稿を通報、保留、または拒否",
   reportedPosts: "通報された投稿",
   noPosts: "通報に投稿が含まれていないか、投稿は削除されています。",
   open: "未解決",

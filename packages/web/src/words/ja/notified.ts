@@ -22,6 +22,11 @@ export const notified: AreaTexts["notified"] = {
   reacted: (who: string, emoji: string) => `${who}があなたの投稿に${emoji}でリアクションしました`,
   replies: counted("ja", { other: "あなたの投稿に#件の返信" }),
   fromApp: (name: string) => `${name}からのお知らせ`,
+  review: {
+    "review.pending": "あなたの投稿はモデレーターの承認待ちです",
+    "review.approval": "モデレーターがあなたの投稿を承認しました",
+    "review.rejection": "モデレーターがあなたの投稿を却下しました"
+  },
   notPublished: "予約した投稿は公開されませんでした",
   failure: {
     kept: "公開されませんでした。日時を変更しない場合、予定日時の30日後に削除されます。",
@@ -31,6 +36,8 @@ export const notified: AreaTexts["notified"] = {
     quote_refused: "この投稿は引用できなくなりました。",
     group_refused: "このグループには投稿できなくなりました。",
     unclear_audience: "本文が非公開グループの名前で始まっています。",
+    keyword_refused: "この投稿には、サーバーのルールで禁止されている語句が含まれています。",
+    too_many_held: "この投稿には承認が必要ですが、承認待ちの投稿が多すぎます。しばらくしてからお試しください。",
     attachment_gone: "添付ファイルがなくなりました。",
     unreachable: "この投稿に返信または引用できる人をサーバーが確認できませんでした。",
     restored: "サーバーがバックアップから復元されました。すでに公開されていないか確認してください。",

@@ -11,6 +11,7 @@ export const threads: Words["threads"] = {
   continues: counted("ja", {
     other: "このスレッドの#件は投稿済みです。残りはその続きになります。"
   }),
+  held: "スレッドの投稿の1つが承認待ちです。続きの投稿は下書きにあります。公開されたら、その返信にコピーしてください。",
   scheduledGone:
     "この予約投稿はすでに公開されたか、削除されています。変更後の内容はここに残っており、新しい投稿として送信できます。",
   postedEarlier:

@@ -24,6 +24,7 @@ export const admin = {
     server: "设置与状态"
   },
   cluster: { title: "集群", hint: "单元、进程、分片和 Actor 的实时情况" },
+  held: { title: "待审核的帖子", hint: "通过审核后才会显示的帖子" },
   hints: {
     reports: "成员和关键词规则举报的内容",
     appeals: "请求解除处罚的成员",

@@ -15,7 +15,7 @@ export const moderation: AreaTexts["moderation"] = {
   categories: { spam: "垃圾信息", legal: "违法", other: "其他", violation: "违反规则" },
   posts: counted("zh", { other: "# 条帖子" }),
   keywords: "关键词规则",
-  keywordsHint: "自动向版主标记帖子",
+  keywordsHint: "标记、送审或拒绝帖子",
   reportedPosts: "被举报的帖子",
   noPosts: "此举报没有附带帖子，或帖子已被删除。",
   open: "待处理",

@@ -21,6 +21,11 @@ export const notified: AreaTexts["notified"] = {
   reacted: (who: string, emoji: string) => `${who} 用 ${emoji} 回应了你的帖子`,
   replies: counted("zh", { other: "你的帖子有 # 条回复" }),
   fromApp: (name: string) => `来自 ${name} 的通知`,
+  review: {
+    "review.pending": "你的帖子正在等待版主审核",
+    "review.approval": "版主已通过你的帖子",
+    "review.rejection": "版主已驳回你的帖子"
+  },
   notPublished: "你的定时帖子未能发布",
   failure: {
     kept: "未能发布。如果不选择新的时间，帖子将在原定时间的30天后删除。",
@@ -30,6 +35,8 @@ export const notified: AreaTexts["notified"] = {
     quote_refused: "你已无法引用该帖子。",
     group_refused: "你已无法在该群组发帖。",
     unclear_audience: "正文以私密群组的名称开头。",
+    keyword_refused: "这条帖子含有服务器规则不允许的词语。",
+    too_many_held: "这条帖子需要审核，但等待审核的帖子过多。请稍后再试。",
     attachment_gone: "有附件已不存在。",
     unreachable: "服务器无法确认谁可以回复或引用该帖子。",
     restored: "服务器已从备份恢复。请检查帖子是否已经发布。",

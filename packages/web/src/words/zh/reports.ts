@@ -34,10 +34,26 @@ export const reports = {
   keptFor: (days: number) => `只有版主能看到此副本。举报处理完毕 ${days} 天后将被清除。`,
   keptUntil: (day: string) => `只有版主能看到此副本，将于 ${day} 清除。`,
   notKept: "未保留副本，显示的是当前内容。",
-  keywordsAbout: "包含这些关键词的新帖子或编辑后的帖子会生成举报。帖子仍然可见，作者不会收到通知。私信不会被读取。",
+  keywordsAbout: "新发布和编辑过的帖子会按这些关键词检查。私信和私密群组不会被读取。",
   keyword: "关键词或短语",
   wholeWord: "仅匹配整个词",
+  keywordAction: "如何处理含有它的帖子",
+  keywordActions: {
+    flag: { title: "标记", hint: "帖子照常显示并生成举报，作者不会得知。" },
+    hold: { title: "送审", hint: "版主通过后帖子才会显示。编辑会被拒绝。" },
+    refuse: { title: "拒绝", hint: "帖子不被接受，作者会看到该关键词。" }
+  },
   addKeyword: "添加关键词",
   noKeywords: "还没有关键词",
+  held: {
+    empty: "没有等待审核的帖子",
+    keywords: "送审原因：",
+    parent: "它回复的帖子",
+    quoted: "它引用的帖子",
+    approve: "通过",
+    approveHint: "帖子将按你看到的内容立即发布，或在预定时间发布。",
+    reject: "驳回",
+    rejectHint: "作者会得知帖子被驳回。理由只有管理团队可见。"
+  },
   evidenceDays: "举报处理完毕后保留内容的天数"
 }

@@ -32,18 +32,20 @@ import { partsOf } from "./ThreadParts.ts"
 interface RowProps {
   readonly title: ReactNode
   readonly audience: ReactNode
+  readonly note?: string | undefined
   readonly problem?: string | undefined
   readonly text: string
   readonly pictures: ReadonlyArray<{ readonly id: string; readonly url: string }>
   readonly children: ReactNode
 }
 
-const Row = ({ audience, children, pictures, problem, text, title }: RowProps): ReactNode => {
+const Row = ({ audience, children, note, pictures, problem, text, title }: RowProps): ReactNode => {
   const words = useWords().write
   return (
     <li className="draft-row">
       <h3 className="quiet">{title}</h3>
       {problem !== undefined && <p className="field-error">{problem}</p>}
+      {note !== undefined && <p className="quiet">{note}</p>}
       {audience}
       <p className="post-text folded" dir={directionOf(text)}>
         {text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}
@@ -154,7 +156,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
   const api = useApi()
   const [isOpen, setOpen] = useState(false)
   const reasons = notifiedOf(locale.words).failure
-  const { failure, id, media_attachments: media, params, scheduled_at: at } = post
+  const { failure, id, media_attachments: media, params, review, scheduled_at: at } = post
   const target = new URLSearchParams({
     ...(params.in_reply_to_id === null ? {} : { reply: params.in_reply_to_id }),
     scheduled: id
@@ -167,8 +169,14 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
     })
   return (
     <Row
-      title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}
+      title={
+        <>
+          <time dateTime={at}>{Times.full(Date.parse(at), code)}</time>{" "}
+          {review && <span className="tag">{texts.review[review]}</span>}
+        </>
+      }
       audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: visibilityOf(params) }} />}
+      note={review && review !== "approved" ? texts.reviewHint[review] : undefined}
       problem={failure && `${reasons[failure.code]} ${reasons.kept}`}
       text={params.spoiler_text || params.text}
       pictures={media.map((one) => ({ id: one.id, url: one.preview_url }))}
@@ -177,8 +185,10 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
         ? <TimeForm post={post} onDone={() => setOpen(false)} />
         : (
           <>
-            <a className="button" href={`/write?${target}`}>{words.edit}</a>
-            <button type="button" className="button" onClick={() => setOpen(true)}>{texts.changeTime}</button>
+            {review === undefined && <a className="button" href={`/write?${target}`}>{words.edit}</a>}
+            {(review === undefined || review === "approved") && (
+              <button type="button" className="button" onClick={() => setOpen(true)}>{texts.changeTime}</button>
+            )}
             <button type="button" className="button button-danger" onClick={cancel}>{words.delete}</button>
           </>
         )}

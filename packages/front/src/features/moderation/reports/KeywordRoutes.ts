@@ -1,11 +1,13 @@
 /** Moderators read and write the keyword rules. They have the limits of one person's filters. */
 import * as Filters from "@rookery/domain/filters/Filters"
-import type { KeywordRule, KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
+import * as Keywords from "@rookery/domain/moderation/Keywords"
+import type { KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
-import { notFound } from "../../../http/Errors.ts"
+import { notFound, upgrading } from "../../../http/Errors.ts"
 import { refuse, requiredText } from "../../../http/input/Checks.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
@@ -16,14 +18,26 @@ import * as ReportSchemas from "./ReportSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly keywords: KeywordStore["Service"]
-  readonly matcher: Watched<unknown>
+  readonly keywordRules: Watched<unknown>
+  readonly featureLevels: FeatureLevelStore["Service"]
 }
 
-const decode = Input.decoder(Schema.Struct({ keyword: Input.Text, whole_word: Input.maybe(Input.Flag) }))
+const decode = Input.decoder(
+  Schema.Struct({
+    keyword: Input.Text,
+    whole_word: Input.maybe(Input.Flag),
+    action: Input.maybe(Schema.Literals(Keywords.actions))
+  })
+)
 
-const entity = ({ id, keyword, wholeWord }: KeywordRule) => ({ id: String(id), keyword, whole_word: wholeWord })
+const entity = ({ action, id, keyword, wholeWord }: Keywords.Rule) => ({
+  id: String(id),
+  keyword,
+  whole_word: wholeWord,
+  action
+})
 
-type NewRule = Omit<KeywordRule, "id">
+type NewRule = Omit<Keywords.Rule, "id">
 
 const problemWith = (rule: NewRule) => (others: ReadonlyArray<NewRule>): string | undefined => {
   const folded = Filters.textOf([rule.keyword])
@@ -43,11 +57,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: Output.list(ReportSchemas.KeywordRule)
   }, () => Effect.map(deps.keywords.all, (rules) => Answer.json(rules.map(entity)))),
   moderating(deps, "POST", "keywords", "admin:write:reports", {
-    summary: "Add a keyword rule. A new or edited post with the keyword gets a report, unless it is direct",
+    summary: "Add a keyword rule for new and edited posts, except messages and posts in private groups",
     input: [decode, decodeReason],
     fields: {
       keyword: `A word or phrase, at most ${Filters.keywordMax} characters`,
-      whole_word: "`false` to match inside words too"
+      whole_word: "`false` to match inside words too",
+      action:
+        "`flag` (default) reports the post, `hold` keeps it until a moderator approves it, and `refuse` refuses it"
     },
     answer: ReportSchemas.KeywordRule
   }, (request, me) =>
@@ -58,14 +74,17 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
         Filters.isBlank(input.keyword) ? "" : input.keyword,
         Filters.keywordMax
       )
-      const rule = { keyword, wholeWord: input.whole_word ?? true }
+      const rule = { keyword, wholeWord: input.whole_word ?? true, action: input.action ?? "flag" }
+      if (rule.action !== "flag" && !(yield* deps.featureLevels.allEverywhere("keywordActions"))) {
+        return yield* Effect.fail(upgrading)
+      }
       const added = yield* deps.keywords.add(rule, yield* actOf(request, me), problemWith(rule))
       if (typeof added === "string") return yield* refuse(added)
-      yield* deps.matcher.reload
+      yield* deps.keywordRules.reload
       return Answer.json(entity(added))
     })),
   moderating(deps, "DELETE", "keywords/:id", "admin:write:reports", {
-    summary: "Remove a keyword rule. Its reports stay",
+    summary: "Remove a keyword rule. Its reports and held posts stay",
     input: decodeReason,
     answer: Output.empty
   }, (request, me) =>
@@ -73,7 +92,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       if (!(yield* deps.keywords.remove(yield* idIn(request), yield* actOf(request, me)))) {
         return yield* Effect.fail(notFound())
       }
-      yield* deps.matcher.reload
+      yield* deps.keywordRules.reload
       return Answer.json({})
     }))
 ]

@@ -4,9 +4,11 @@ import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Feature } from "../../Feature.ts"
+import type * as HeldPostFeature from "../held/HeldPostFeature.ts"
 import * as AdminReportRoutes from "./AdminReportRoutes.ts"
 import * as EvidenceFileRoutes from "./EvidenceFileRoutes.ts"
 import * as KeywordRoutes from "./KeywordRoutes.ts"
@@ -16,15 +18,14 @@ import * as ReportJson from "./ReportJson.ts"
 import * as ReportQueueRoutes from "./ReportQueueRoutes.ts"
 import * as ReportRoutes from "./ReportRoutes.ts"
 
-type Stores = KeywordStore | MediaStore | ModerationStore | PostStore | StaffStore
+type Stores = FeatureLevelStore | KeywordStore | MediaStore | ModerationStore | PostStore | StaffStore
 
-export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
+export const make = (deps: Deps & HeldPostFeature.Shared): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
-    const keywords = yield* KeywordStore
     const needs = {
       ...deps,
-      keywords,
-      matcher: yield* deps.tables.watch(["keyword_rules"], Effect.map(keywords.all, ReportJobs.matcherOf)),
+      featureLevels: yield* FeatureLevelStore,
+      keywords: yield* KeywordStore,
       moderation: yield* ModerationStore,
       objects: yield* MediaStore,
       posts: yield* PostStore,

@@ -1,45 +1,21 @@
 /** Background work of every front: checks posts against the keyword rules, and keeps the content of their reports. */
-import * as Filters from "@rookery/domain/filters/Filters"
-import { commentMax } from "@rookery/domain/moderation/Moderation"
-import type { Post } from "@rookery/domain/posts/Post"
-import * as TextLength from "@rookery/domain/text/TextLength"
 import * as Jobs from "@rookery/observe/Jobs"
-import type { KeywordRule, KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
+import type { KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
 import type { ReportStore } from "@rookery/store/moderation/reports/ReportStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
-import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { Deps } from "../../../Deps.ts"
-import * as PostFilters from "../../filters/PostFilters.ts"
+import type * as Screening from "../held/Screening.ts"
 import * as Evidence from "./Evidence.ts"
 
-interface Needs extends Evidence.Needs, Pick<Deps, "accounts"> {
+interface Needs extends Evidence.Needs, Pick<Deps, "accounts">, Pick<Screening.Needs, "keywordRules"> {
   readonly keywords: KeywordStore["Service"]
-  readonly matcher: Watched<Filters.FilterMatcher | undefined>
   readonly moderation: ReportStore
 }
 
 /** Steps of one run. The next run does the rest. */
 const stepsMax = 25
 const reportsPerRun = 200
-
-/** Undefined without rules. */
-export const matcherOf = (rules: ReadonlyArray<KeywordRule>): Filters.FilterMatcher | undefined =>
-  rules.length === 0 ? undefined : Filters.compile([{
-    id: "",
-    title: "",
-    contexts: [],
-    action: "warn",
-    expiresAt: null,
-    keywords: rules.map((rule) => ({ ...rule, id: String(rule.id) })),
-    posts: []
-  }])
-
-/** The comment of a report names the keywords that were found. */
-const commentFor = (matcher: Filters.FilterMatcher) => (post: Post): string | undefined => {
-  const [match] = Filters.matchesOf(matcher, String(post.id), PostFilters.textOfPost(post), 0)
-  return match && TextLength.cut([...new Set(match.keywords)].map((keyword) => `"${keyword}"`).join(", "), commentMax)
-}
 
 /** Also serves reports that an earlier version took, and those of a front that died between the two steps. */
 const keepMissingEvidence = (deps: Needs): Effect.Effect<void, StoreError> =>
@@ -54,10 +30,10 @@ const keepMissingEvidence = (deps: Needs): Effect.Effect<void, StoreError> =>
 
 const checkPosts = (deps: Needs): Effect.Effect<void, StoreError> =>
   Effect.gen(function*() {
-    const matcher = deps.matcher.current()
-    if (matcher === undefined) return
+    const judge = deps.keywordRules.current().afterPublishing
+    if (judge === undefined) return
     for (let step = 0; step < stepsMax; step++) {
-      const { dropped, flagged, more } = yield* deps.keywords.check(commentFor(matcher))
+      const { dropped, flagged, more } = yield* deps.keywords.check((post) => judge(post)?.keywords)
       if (flagged > 0) yield* keepMissingEvidence(deps)
       if (dropped > 0) {
         yield* Effect.annotateLogs(Effect.logWarning("posts were not flagged: too many reports are open"), { dropped })

@@ -1,4 +1,5 @@
 /** Describes reports, and what belongs to them. */
+import * as Keywords from "@rookery/domain/moderation/Keywords"
 import { categories } from "@rookery/domain/moderation/Moderation"
 import {
   about,
@@ -82,8 +83,13 @@ export const ReportNote = entity("ReportNote", "What a moderator has noted for o
   account: about(orNull(AccountSchemas.Account), "Null if the author was deleted")
 }))
 
-export const KeywordRule = entity("KeywordRule", "A word or a phrase that gets posts reported", () => ({
-  id: Id,
-  keyword: Text,
-  whole_word: Flag
-}))
+export const KeywordRule = entity(
+  "KeywordRule",
+  "A word or a phrase that gets posts reported, held or refused",
+  () => ({
+    id: Id,
+    keyword: Text,
+    whole_word: Flag,
+    action: oneOf(Keywords.actions)
+  })
+)

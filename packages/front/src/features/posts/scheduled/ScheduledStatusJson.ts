@@ -54,6 +54,7 @@ export const entity = (post: ScheduledPost, addresses: Addresses) => ({
   id: String(post.id),
   scheduled_at: new Date(post.scheduledAt).toISOString(),
   failure: post.failure && { code: post.failure, message: ScheduleFailures.messages[post.failure] },
+  review: post.review,
   params: allParamsOf(post, addresses),
   media_attachments: post.media.map((one) => MediaJson.entity(one, addresses))
 })

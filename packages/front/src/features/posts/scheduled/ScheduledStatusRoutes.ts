@@ -7,7 +7,12 @@ import * as Limits from "@rookery/domain/Limits"
 import { unusable } from "@rookery/domain/media/Media"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as IsoTime from "@rookery/domain/text/IsoTime"
-import type { ScheduledPost, ScheduledPostStore, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
+import type {
+  NewScheduledPost,
+  ScheduledPost,
+  ScheduledPostStore,
+  ScheduleRefusal
+} from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import { ApiError, invalid, notFound, withCode } from "../../../http/Errors.ts"
@@ -18,6 +23,7 @@ import { documented, personal, type Request, type Route, withRateClass } from ".
 import type { Account } from "../../auth/Identity.ts"
 import * as GroupInput from "../../groups/GroupInput.ts"
 import * as MediaInput from "../../media/MediaInput.ts"
+import * as Screening from "../../moderation/held/Screening.ts"
 import { addressOf, outdated, retryIfOutdated } from "../../RouteSteps.ts"
 import * as ClipsInPosts from "../../video/ClipsInPosts.ts"
 import type * as NewStatus from "../NewStatus.ts"
@@ -26,7 +32,7 @@ import * as StatusInput from "../StatusInput.ts"
 import * as ScheduledEdit from "./ScheduledEdit.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
-interface Needs extends NewStatus.Needs {
+interface Needs extends NewStatus.Needs, Screening.Needs {
   readonly scheduledPosts: ScheduledPostStore["Service"]
 }
 
@@ -37,7 +43,7 @@ const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   return id === undefined ? Effect.fail(notFound()) : Effect.succeed(id)
 }
 
-type Refusal = ScheduleRefusal | "Begun" | "NoMedia" | "Outdated"
+type Refusal = ScheduleRefusal | "Begun" | "NoMedia" | "Outdated" | "Reviewed"
 
 const reasons: Readonly<Record<Refusal, ApiError>> = {
   Begun: withCode(new ApiError({ status: 409, error: "The post is being published" }), "being_published"),
@@ -54,6 +60,14 @@ const reasons: Readonly<Record<Refusal, ApiError>> = {
     invalid(`Validation failed: You have exceeded the limit of ${Limits.scheduledPostsMax} scheduled posts`),
     "limit_reached",
     Limits.scheduledPostsMax
+  ),
+  QueueFull: withCode(
+    invalid("This post needs a moderator's approval, and too many posts are waiting for that. Try again later"),
+    "too_many_held"
+  ),
+  Reviewed: withCode(
+    invalid("A post that was held for a moderator cannot be changed. Delete it, and write a new one"),
+    "reviewed_post"
   ),
   NoMedia: withCode(invalid(unusable), "attachment_gone")
 }
@@ -75,20 +89,28 @@ const timeOf = ({ settings }: Needs, text: string) => ({
   leadMillis: settings.limits.scheduleLeadMillis
 })
 
-/** Schedules a post instead of publishing it. */
-export const create = (
-  deps: Needs,
-  me: Account,
-  { draft, requestKey, scheduledAt }: {
-    readonly draft: PostDraft
-    readonly requestKey: string
-    readonly scheduledAt: string
-  }
-) =>
-  Effect.flatMap(
-    deps.scheduledPosts.create({ account: me.id, draft, requestKey, ...timeOf(deps, scheduledAt) }),
-    (result) => answer(deps, result)
-  )
+/**
+ * A hold is an error for the client. Mastodon's apps would take any success for a published post, or fail to read it and
+ * try again, whereas they show the sentence of an error.
+ */
+const held = withCode(
+  invalid("Your post is saved, and will appear once a moderator approves it. You do not need to send it again"),
+  "held_for_review"
+)
+
+const rejected = withCode(invalid("A moderator has rejected this post"), "keyword_refused")
+
+type NewPost = Pick<NewScheduledPost, "draft" | "heldFor" | "requestKey"> & { readonly scheduledAt: string | undefined }
+
+/** Schedules or holds a post instead of publishing it. */
+export const create = Effect.fnUntraced(function*(deps: Needs, me: Account, { scheduledAt, ...post }: NewPost) {
+  const time = scheduledAt === undefined ? undefined : timeOf(deps, scheduledAt)
+  const result = yield* deps.scheduledPosts.create({ ...post, account: me.id, time })
+  const review = typeof result === "object" ? result.review : undefined
+  if (review === "rejected") return yield* Effect.fail(rejected)
+  if (review === "pending" || (review === "approved" && time === undefined)) return yield* Effect.fail(held)
+  return yield* answer(deps, result)
+})
 
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/scheduled_statuses", "read:statuses", (request, me) =>
@@ -132,6 +154,7 @@ const edit = (deps: Needs) =>
       const hasContent = Object.entries(content).some(([name, value]) => !(name === "status" && value === null))
       if (post !== undefined) yield* StatusInput.checkExternalId(external_id, post.draft)
       if (post === undefined || !(hasContent || scheduled_at || media_attributes)) return yield* answer(deps, post)
+      if (post.review !== undefined && (hasContent || media_attributes)) return yield* refused("Reviewed")
       if (!hasContent) yield* GroupInput.checkScheduled(post)
       const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, input) : undefined
       if (draft !== undefined && "status" in draft) return draft
@@ -140,6 +163,10 @@ const edit = (deps: Needs) =>
       // Apps send the unchanged time along. For a post that has failed, any time asks for another attempt.
       const time = wanted?.scheduledAt === post.scheduledAt && post.failure === undefined ? undefined : wanted
       const media = media_attributes ? yield* mediaEditsOf(deps, me, input, post.draft) : []
+      const verdict = draft || media.length > 0
+        ? yield* Screening.ofDraft(deps, me.id, draft ?? post.draft, media)
+        : undefined
+      if (verdict !== undefined) return yield* Effect.fail(Screening.refusalOf(verdict))
       const change = { basis: post.draft, draft, media, time }
       return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, change))
     }).pipe(retryIfOutdated))
@@ -158,7 +185,7 @@ const beingPublished = "The server is trying to publish the post right now"
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
-    summary: "My scheduled posts",
+    summary: "My scheduled posts, and those that a keyword rule has held",
     input: decodePage,
     answer: Output.paged(PostSchemas.ScheduledStatus)
   }),

@@ -227,7 +227,7 @@ it.live("a report does not keep the post that a reported post quotes", () =>
     })
   ))
 
-it.live("keyword rules flag new and edited posts once, but no direct ones, and only so many", () =>
+it.live("keyword rules flag a post once for each keyword, but no direct ones, and only so many", () =>
   withFront((client) =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
@@ -248,18 +248,30 @@ it.live("keyword rules flag new and edited posts once, but no direct ones, and o
           (list) => list.length >= count && list[0].evidence !== null
         )
       yield* ofAnn(1)
+      const second = yield* moderator.ok("POST", "x/admin/keywords", { keyword: "pills" })
+      yield* as(client, ann).ok("PUT", `v1/statuses/${one.id}`, { status: "casino pills" })
+      yield* ofAnn(2)
       for (const { id } of [one, two]) {
         yield* as(client, ann).ok("PUT", `v1/statuses/${id}`, { status: "x", spoiler_text: "casino" })
       }
-      const flagged = yield* ofAnn(2)
-      assert.deepStrictEqual(flagged.map((report: { status_ids: unknown }) => report.status_ids), [[two.id], [one.id]])
-      assert.deepInclude(flagged[1], { automatic: true, comment: '"Casino"' })
+      const flagged = yield* ofAnn(3)
+      assert.deepStrictEqual(flagged.map((report: { status_ids: unknown }) => report.status_ids), [
+        [two.id],
+        [one.id],
+        [one.id]
+      ])
+      assert.strictEqual(
+        flagged[1].statuses[0].content,
+        "<p>casino pills</p>",
+        "an edit while the first report is open"
+      )
+      assert.deepInclude(flagged[2], { automatic: true, comment: '"Casino"' })
       assert.deepStrictEqual(
-        [flagged[1].statuses[0].content, problems("AdminReport", flagged[1])],
+        [flagged[2].statuses[0].content, problems("AdminReport", flagged[2])],
         ["<p>the CASÍNO!</p>", []]
       )
-      assert.deepStrictEqual(yield* moderator.get("x/admin/reports/count"), { count: flaggedPerAccountMax + 2 })
-      yield* moderator.ok("DELETE", `x/admin/keywords/${rule.id}`)
+      assert.deepStrictEqual(yield* moderator.get("x/admin/reports/count"), { count: flaggedPerAccountMax + 3 })
+      for (const { id } of [rule, second]) yield* moderator.ok("DELETE", `x/admin/keywords/${id}`)
       assert.isEmpty(yield* moderator.get("x/admin/keywords"))
     })
   ))

@@ -7,6 +7,11 @@ export const drafts = {
   draftsEmpty: "لا توجد مسودات",
   draftsEmptyHint: "ما لم يكتمل يبقى هنا، في هذا المتصفح.",
   draftsTitle: "المسودات والمنشورات المجدولة",
+  review: { pending: "بانتظار الموافقة", approved: "تمت الموافقة", rejected: "مرفوض" },
+  reviewHint: {
+    pending: "لا يرى هذا المنشور إلا أنت والمشرفون. يُحذف إن لم يُبتّ فيه خلال 30 يومًا.",
+    rejected: "لن يُنشر هذا المنشور، ويُحذف بعد 30 يومًا."
+  },
   scheduledEmpty: "لا توجد منشورات مجدولة",
   scheduledEmptyHint: "أثناء كتابة منشور، اختر «المزيد» ثم «النشر لاحقًا»."
 }

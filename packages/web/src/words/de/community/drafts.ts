@@ -8,6 +8,12 @@ export const drafts = {
   draftsEmpty: "Keine Entwürfe",
   draftsEmptyHint: "Was du nicht fertig schreibst, bleibt hier, in diesem Browser.",
   draftsTitle: "Entwürfe und geplante Beiträge",
+  review: { pending: "Wartet auf Freigabe", approved: "Freigegeben", rejected: "Abgelehnt" },
+  reviewHint: {
+    pending:
+      "Nur du und die Moderation sehen diesen Beitrag. Entscheidet niemand innerhalb von 30 Tagen, wird er gelöscht.",
+    rejected: "Dieser Beitrag wird nicht veröffentlicht. Er wird nach 30 Tagen gelöscht."
+  },
   scheduledEmpty: "Nichts geplant",
   scheduledEmptyHint: "Wähle beim Schreiben „Mehr“ und dann „Später posten“."
 }

@@ -57,6 +57,13 @@ export const refusals: Words["refusals"] = {
     cannot_quote: "Du darfst diesen Beitrag nicht zitieren.",
     safety_mode: "Zurzeit können nur Leute antworten oder zitieren, denen diese Person folgt.",
     mention_required: "Eine Direktnachricht muss die zitierte Person erwähnen.",
+    keyword_refused: "Dieser Beitrag enthält ein Wort, das die Serverregeln nicht erlauben.",
+    held_for_review: "Dein Beitrag erscheint, sobald die Moderation ihn freigibt.",
+    too_many_held:
+      "Dieser Beitrag braucht eine Freigabe, und darauf warten schon zu viele Beiträge. Versuch es später noch einmal.",
+    reviewed_post: "Ein zurückgehaltener Beitrag lässt sich nicht ändern. Lösch ihn und schreib einen neuen.",
+    edit_needs_review:
+      "Dieser Text braucht eine Freigabe und lässt sich nicht als Bearbeitung speichern. Schreib stattdessen einen neuen Beitrag.",
     being_published: "Dieser Beitrag wird gerade veröffentlicht. Versuch es gleich noch einmal.",
     attachment_gone: "Ein Anhang ist abgelaufen. Füge ihn noch einmal hinzu.",
     unusable_file: "Die Datei ist beschädigt, zu groß oder hat ein nicht erlaubtes Format.",

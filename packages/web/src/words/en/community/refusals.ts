@@ -64,6 +64,12 @@ export const refusals = {
     cannot_quote: "The author doesn’t allow you to quote this post.",
     safety_mode: "For now, only people the author follows can reply or quote.",
     mention_required: "A direct post must mention the author whom it quotes.",
+    keyword_refused: "This post has a word that the server’s rules don’t allow.",
+    held_for_review: "Your post will appear once a moderator approves it.",
+    too_many_held: "This post needs a moderator’s approval, and too many posts are waiting for that. Try again later.",
+    reviewed_post: "A post that was held for a moderator can’t be changed. Delete it and write a new one.",
+    edit_needs_review:
+      "This text needs a moderator’s approval, so it can’t be saved as an edit. Write a new post instead.",
     being_published: "This post is being published right now. Try again in a moment.",
     attachment_gone: "An attachment has expired. Add it again.",
     unusable_file: "The file is damaged, too large, or in a format that isn’t accepted.",

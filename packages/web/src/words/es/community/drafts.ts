@@ -8,6 +8,11 @@ export const drafts = {
   draftsEmpty: "No hay borradores",
   draftsEmptyHint: "Lo que no termines se queda aquí, en este navegador.",
   draftsTitle: "Borradores y programadas",
+  review: { pending: "Pendiente de aprobación", approved: "Aprobada", rejected: "Rechazada" },
+  reviewHint: {
+    pending: "Solo tú y los moderadores podéis verla. Si nadie decide en 30 días, se elimina.",
+    rejected: "No se publicará. Se elimina a los 30 días."
+  },
   scheduledEmpty: "No hay nada programado",
   scheduledEmptyHint: "Mientras escribes, elige «Más» y luego «Publicar más tarde»."
 }

@@ -56,6 +56,12 @@ export const refusals: Words["refusals"] = {
     cannot_quote: "El autor no te permite citar esta publicación.",
     safety_mode: "Por ahora, solo pueden responder o citar las personas a las que sigue el autor.",
     mention_required: "Un mensaje directo debe mencionar al autor que cita.",
+    keyword_refused: "Esta publicación contiene una palabra que las reglas del servidor no permiten.",
+    held_for_review: "Tu publicación aparecerá cuando un moderador la apruebe.",
+    too_many_held: "Esta publicación necesita aprobación y ya hay demasiadas en espera. Inténtalo más tarde.",
+    reviewed_post: "Una publicación retenida no se puede cambiar. Elimínala y escribe otra.",
+    edit_needs_review:
+      "Este texto necesita aprobación y no se puede guardar como edición. Escribe una publicación nueva.",
     being_published: "Esta publicación se está publicando ahora mismo. Inténtalo de nuevo en un momento.",
     attachment_gone: "Un adjunto ha caducado. Añádelo de nuevo.",
     unusable_file: "El archivo está dañado, es demasiado grande o tiene un formato no admitido.",

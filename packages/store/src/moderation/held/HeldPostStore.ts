@@ -1,0 +1,75 @@
+/** The moderators' queue of this datacenter's held posts. Its ids are unique in all datacenters, unlike those of the rows. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { numberOf } from "@rookery/domain/notifications/Notification"
+import { Context, Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
+import { operations, type Sql } from "../../db/Statement.ts"
+import * as ScheduledPostStore from "../../posts/ScheduledPostStore.ts"
+import * as ModerationLog from "../ModerationLog.ts"
+import { isQueued } from "./HeldPosts.ts"
+
+export interface QueueEntry {
+  readonly id: bigint
+  readonly account: AccountId
+}
+
+export interface HeldPost extends QueueEntry {
+  readonly keywords: string
+  readonly post: ScheduledPostStore.ScheduledPost
+}
+
+export type Decision = "approved" | "rejected"
+
+interface Row {
+  readonly scheduledId: bigint
+  readonly account: AccountId
+  readonly keywords: string
+}
+
+export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  const queued = sql.literal(isQueued)
+  const columns = sql.literal(`id AS "scheduledId", account, keywords`)
+
+  const find = Effect.fnUntraced(function*(id: bigint) {
+    const [row] = yield* sql<Row>`SELECT ${columns} FROM scheduled_posts s WHERE review_id = ${id} AND ${queued}`
+    const post = row && (yield* ScheduledPostStore.findOne(sql, row.account, row.scheduledId))
+    return row && post && { id, account: row.account, keywords: row.keywords, post }
+  })
+
+  const decide = Effect.fnUntraced(function*(id: bigint, decision: Decision, audit: ModerationLog.AuditInfo) {
+    const isApproved = decision === "approved"
+    // The time also starts the days for which a rejected post is kept.
+    const [row] = yield* sql<Row>`
+      UPDATE scheduled_posts s SET review = ${decision}, scheduled_at = greatest(scheduled_at, now()),
+        attempt_at = CASE WHEN ${isApproved}::boolean THEN greatest(scheduled_at, now()) END
+      WHERE review_id = ${id} AND ${queued} RETURNING ${columns}`
+    if (row === undefined) return false
+    const { account, keywords, scheduledId } = row
+    yield* sql`
+      DELETE FROM notifications
+      WHERE account = ${account} AND kind = ${numberOf("review.pending")}::smallint AND object = ${-scheduledId}`
+    const kind = numberOf(isApproved ? "review.approval" : "review.rejection")
+    yield* sql`
+      SELECT 1 FROM notify_about(ARRAY[${account}::bigint], ${kind}::int, ${scheduledId}::bigint, ${account}::bigint, NULL)`
+    yield* ModerationLog.record(sql, audit, isApproved ? "approve_post" : "reject_post", { account, subject: keywords })
+    return true
+  })
+
+  return operations("HeldPostStore", {
+    page: (query: CursorQuery): Sql<ReadonlyArray<QueueEntry>> =>
+      Effect.map(
+        sql<QueueEntry>`
+          SELECT review_id AS id, account FROM scheduled_posts s WHERE ${queued} AND ${
+            pageBy(sql, "review_id", query)
+          }`,
+        (rows) => newestFirst(query, rows)
+      ),
+    find: (id: bigint): Sql<HeldPost | undefined> => find(id),
+    /** Returns false if the post is not in the queue. Runners publish an approved post when its time has come. */
+    decide: (id: bigint, decision: Decision, audit: ModerationLog.AuditInfo): Sql<boolean> =>
+      sql.withTransaction(decide(id, decision, audit))
+  })
+})
+
+export class HeldPostStore extends Context.Service<HeldPostStore>()("rookery/store/HeldPostStore", { make }) {}
