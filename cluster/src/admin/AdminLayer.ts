@@ -1,12 +1,12 @@
 /** Provides the stores and the id source for an operator's command. */
 import { type Configuration, load } from "@rookery/config/Load"
 import * as Logs from "@rookery/observe/Logs"
-import * as Seal from "@rookery/store/cluster/SplitSeal"
+import * as SplitFence from "@rookery/store/cluster/SplitFence"
 import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
 import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import { MediaStore } from "@rookery/store/media/MediaStore"
-import { Context, Effect, Latch, Layer, Redacted } from "effect"
+import { Context, Effect, Latch, Layer, Redacted, type Scope } from "effect"
 import type { SqlClient } from "effect/sql"
 import { isatty } from "node:tty"
 import * as CopyMedia from "../backup/restore/CopyMedia.ts"
@@ -26,7 +26,7 @@ const NAME = "rookery cli"
 /** The database that the command works on. An embedded one is started if necessary. `prepare` runs when it answers. */
 const layerPool = <E>(
   mustExist: boolean,
-  prepare: (found: Database.Database) => Effect.Effect<unknown, E, SqlClient.SqlClient>,
+  prepare: (found: Database.Database) => Effect.Effect<unknown, E, Scope.Scope | SqlClient.SqlClient>,
   onlyReads = false
 ) =>
   Layer.unwrap(Effect.gen(function*() {
@@ -49,7 +49,7 @@ const layerPool = <E>(
 const prepareSchema = Effect.fnUntraced(function*({ isOurs }: Database.Database) {
   if (isOurs) yield* Effect.andThen(saveRows(yield* load), migrate)
   else yield* requireSchema
-  const sealed = Seal.refusalOf(yield* Seal.read)
+  const sealed = yield* Effect.flatten(SplitFence.start())
   if (sealed !== undefined) return yield* new AdminError({ message: sealed })
 })
 

@@ -3,7 +3,7 @@
  * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
 import * as Jobs from "@rookery/observe/Jobs"
-import * as Seal from "@rookery/store/cluster/SplitSeal"
+import * as SplitFence from "@rookery/store/cluster/SplitFence"
 import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
 import { sharedHolder } from "@rookery/store/ids/MachineRanges"
@@ -54,29 +54,20 @@ const kinds = {
 
 const sessionId = "concat(pid, ' ', extract(epoch FROM backend_start))"
 
-interface Generation {
-  readonly settings: string
-  readonly lastSplit: string | undefined
-}
-
-/** Changes when a command has run that needs all servers to be stopped. Fails while a split has sealed the database. */
-const readGeneration = Effect.fnUntraced(function*(kind: keyof typeof kinds) {
+/** Changes when a command has run that needs all servers to be stopped. */
+const readGeneration = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  if (kind === "split" || (yield* schemaOf) === undefined) return { settings: "", lastSplit: undefined }
-  const seal = yield* Seal.read
-  const sealed = Seal.refusalOf(seal)
-  if (sealed !== undefined) return yield* new DatabaseInUse({ message: sealed, isSplit: true })
+  if ((yield* schemaOf) === undefined) return ""
   const rows = yield* sql<{ value: string }>`
     SELECT value FROM cluster_settings WHERE name IN (${shardCountSetting}, 'restoredAt') ORDER BY name`
-  return { settings: rows.map(({ value }) => value).join(), lastSplit: seal?.attempt }
+  return rows.map(({ value }) => value).join()
 })
 
 const changedMeanwhile = "the database was restored or got other shards while this process could not reach it"
-const splitMeanwhile = "the cell was split while this process could not reach its database"
 
 /**
  * Fails if the database is in use. After a lost connection it takes the lock again. Calls `onLost` if another process
- * took it meanwhile, or a command that needed it.
+ * took it meanwhile, or a command that needed it. From a split on, the whole pool refuses to connect (`SplitFence.ts`).
  */
 export const layer = (
   kind: keyof typeof kinds,
@@ -88,7 +79,15 @@ export const layer = (
     const { giveBack, refusal, take } = kinds[kind]
     const key = Secrets.keyringOf(sql).current
     const keyLock = key && `${KEY_LOCKS}, x'${key.id}'::int`
-    let earlier: { readonly session: unknown; readonly generation: Generation } | undefined
+    let earlier: { readonly session: unknown; readonly generation: string } | undefined
+    // A process that has not begun to serve ends by the failure of this layer.
+    const lose = (error: DatabaseInUse) =>
+      Effect.flatMap(
+        Deferred.fail(first, error),
+        () => earlier === undefined && error.isSplit === true ? Effect.void : onLost(error)
+      )
+    const bySplit = (message: string) => new DatabaseInUse({ message, isSplit: true })
+    const readFence = kind === "split" ? Effect.undefined : yield* SplitFence.start((reason) => lose(bySplit(reason)))
     /** Holds the lock until the connection is lost. */
     const hold = Effect.scoped(Effect.gen(function*() {
       const connection = yield* sql.reserve
@@ -104,16 +103,15 @@ export const layer = (
         yield* run(`SELECT 1 FROM pg_advisory_lock_shared(${keyLock})`)
       }
       const isTaken = (yield* run(take)) === true
-      const generation = yield* readGeneration(kind).pipe(
+      const [fenced, generation] = yield* Effect.all([readFence, readGeneration]).pipe(
         Effect.provideService(sql.transactionService, [connection, 0]),
         Effect.timeout(ANSWER_LIMIT)
       )
-      const known = earlier?.generation ?? generation
-      if (generation.lastSplit !== known.lastSplit) {
-        return yield* new DatabaseInUse({ message: splitMeanwhile, isSplit: true })
-      }
+      if (fenced !== undefined) return yield* bySplit(fenced)
       if (!isTaken) return yield* new DatabaseInUse({ message: refusal })
-      if (generation.settings !== known.settings) return yield* new DatabaseInUse({ message: changedMeanwhile })
+      if (generation !== (earlier?.generation ?? generation)) {
+        return yield* new DatabaseInUse({ message: changedMeanwhile })
+      }
       const session = yield* run(`SELECT ${sessionId} FROM pg_stat_activity WHERE pid = pg_backend_pid()`)
       earlier = { session, generation }
       yield* Deferred.succeed(first, undefined)
@@ -128,15 +126,7 @@ export const layer = (
         schedule: Schedule.spaced("250 millis"),
         times: 12
       }),
-      Effect.catchTag(
-        "DatabaseInUse",
-        (error) =>
-          Deferred.fail(first, error).pipe(
-            // A process that has not begun to serve ends by that failure.
-            Effect.flatMap((wasFirst) => wasFirst && error.isSplit === true ? Effect.void : onLost(error)),
-            Effect.as(Jobs.after(Infinity))
-          )
-      )
+      Effect.catchTag("DatabaseInUse", (error) => Effect.as(lose(error), Jobs.after(Infinity)))
     )
     yield* Jobs.start({ name: "database-lock", everyMillis: 250, isQuiet: true }, keep)
     yield* Deferred.await(first)

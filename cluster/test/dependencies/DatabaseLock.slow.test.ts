@@ -37,7 +37,8 @@ it.live.each(["final", "open"])(
       yield* Effect.gen(function*() {
         const [sql, lost] = [yield* SqlClient.SqlClient, yield* Deferred.make()]
         yield* Layer.build(DatabaseLock.layer("member", (error) => Deferred.succeed(lost, error)))
-        yield* Seal.write({ attempt: "1", from: "a", to: "b", step, plan: null })
+        const seal = { attempt: "1", from: "a", to: "b", step: "sealed", plan: null } as const
+        yield* Effect.andThen(Seal.write(seal), Seal.advance(seal, step))
         yield* sql`SELECT pg_terminate_backend(pid) FROM pg_locks
         WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`
         assert.isTrue((yield* Deferred.await(lost)).isSplit)

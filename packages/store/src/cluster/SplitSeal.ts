@@ -22,7 +22,7 @@ const Seal = Schema.Struct({
 export type Seal = typeof Seal.Type
 
 const asText = Schema.fromJsonString(Seal)
-const { state: setting } = SplitSettings.names
+const { last, state: setting } = SplitSettings.names
 
 export const read = Effect.flatMap(SqlClient.SqlClient, (sql) =>
   Effect.map(
@@ -41,8 +41,14 @@ export const advance = (seal: Seal, step: Seal["step"]) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
     Effect.map(
       sql`
-        UPDATE cluster_settings SET value = ${Schema.encodeSync(asText)({ ...seal, step })}
-        WHERE name = ${setting} AND value = ${Schema.encodeSync(asText)(seal)} RETURNING 1`,
+        WITH advanced AS (
+          UPDATE cluster_settings SET value = ${Schema.encodeSync(asText)({ ...seal, step })}
+          WHERE name = ${setting} AND value = ${Schema.encodeSync(asText)(seal)} RETURNING 1
+        ), ended AS (
+          INSERT INTO cluster_settings (name, value) SELECT ${last}, ${seal.attempt} FROM advanced WHERE ${step === "open"}
+          ON CONFLICT (name) DO UPDATE SET value = excluded.value
+        )
+        SELECT FROM advanced`,
       (rows) => rows.length > 0
     ))
 

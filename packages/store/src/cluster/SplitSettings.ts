@@ -9,6 +9,8 @@ export const names = {
   holder: "splitHolder",
   /** In both halves, from the seal on: how far the latest split has got. */
   state: "splitState",
+  /** In both halves: the attempt of the latest split that has ended. A later split that is cancelled leaves it. */
+  last: "splitLast",
   /** In every datacenter: the account machines that any split has handed over, as an array in Postgres' format. */
   machines: "splitMachines"
 } as const

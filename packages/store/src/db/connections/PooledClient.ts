@@ -5,6 +5,7 @@ import { Reactivity } from "effect/reactivity"
 import { SqlClient, type SqlConnection, type SqlError, Statement } from "effect/sql"
 import * as ConnectionQueue from "../../admission/ConnectionQueue.ts"
 import * as Durability from "./Durability.ts"
+import { closedOnFailure } from "./Hosts.ts"
 import type { Session } from "./Session.ts"
 
 type Outcome<A, R = never> = Effect.Effect<A, SqlError.SqlError, R>
@@ -61,20 +62,43 @@ const connectionOf = (session: Session, wrap: <A>(text: string, statement: Outco
   }
 }
 
+const asItIs = <A>(_: string, statement: Outcome<A>): Outcome<A> => statement
+
 /** The session behind a connection from `reserve`. */
 export const sessionOf = (connection: SqlConnection.Connection): Session => (connection as Connection).session
+
+type SessionCheck = (connection: SqlConnection.Connection) => Outcome<void>
+
+const sessionChecks = new WeakMap<SqlClient.SqlClient, Set<SessionCheck>>()
+
+/** Until the scope closes, the pool `sql` uses a new session only after `check` has succeeded on it. */
+export const checkNewSessions = (
+  sql: SqlClient.SqlClient,
+  check: SessionCheck
+): Effect.Effect<unknown, never, Scope.Scope> =>
+  Effect.acquireRelease(
+    Effect.sync(() => sessionChecks.get(sql)!.add(check)),
+    (checks) => Effect.sync(() => checks.delete(check))
+  )
 
 /** Connections open on first use. */
 export const make = Effect.fnUntraced(function*(options: Options) {
   const { commitMillisMax, gate, isSynchronous, queue = ConnectionQueue.none } = options
   const run = Effect.runForkWith(yield* Effect.context())
+  const checks = new Set<SessionCheck>()
+  const open = closedOnFailure(
+    Effect.tap(
+      options.open,
+      (session) => Effect.forEach(checks, (check) => check(connectionOf(session, asItIs)), { discard: true })
+    )
+  )
   const pool: Pool.Pool<Item, SqlError.SqlError> = yield* Pool.makeWithTTL({
-    acquire: Effect.map(options.open, (session) => {
+    acquire: Effect.map(open, (session) => {
       const alone = connectionOf(session, (text, statement) =>
         isSynchronous(session) && Durability.mayWrite(text)
           ? Durability.inTransaction(session, statement, commitMillisMax)
           : statement)
-      const item = { session, alone, reserved: connectionOf(session, (_, statement) => statement) }
+      const item = { session, alone, reserved: connectionOf(session, asItIs) }
       session.onEnd(() => void run(Pool.invalidate(pool, item)))
       return item
     }),
@@ -149,5 +173,6 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     listen: (channel: string) => Effect.flatMap(reserve, ({ session }) => session.driver.listen(channel)),
     notify: (channel: string, payload: string) => Effect.asVoid(sql`SELECT pg_notify(${channel}, ${payload})`)
   })
+  sessionChecks.set(client, checks)
   return client
 })
