@@ -11,6 +11,7 @@ import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCa
 import * as MachineNumbers from "@rookery/datacenters/postgres/MachineNumbers"
 import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
+import * as KnownSplits from "@rookery/datacenters/split/KnownSplits"
 import type { Linked } from "@rookery/datacenters/Topology"
 import * as Replication from "@rookery/entities/Replication"
 import * as FrontPorts from "@rookery/front/OtherDatacenters"
@@ -47,6 +48,7 @@ export const link = (configuration: Configuration, processName: string, retryPol
       name: processName,
       own: names[own]!,
       others: names.filter((_, i) => i !== own),
+      splits: () => KnownSplits.textOf(datacenters),
       users: links.credentials,
       tls: links.credentials.tls,
       stream: { replicas: configuration.natsStreamReplicas }
@@ -110,6 +112,7 @@ export const connected = (configuration: Configuration, growing: TopologyWatch.G
     const addresses = yield* TopologyWatch.start(configuration, linked, processName)
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
+    const SplitNotices = yield* Effect.promise(() => import("@rookery/datacenters/split/Notices"))
     const Trends = yield* Effect.promise(() => import("@rookery/datacenters/discovery/TrendsElsewhere"))
     const { cellAccountsMax } = configuration
     const { copyAgeMillis } = gossipSettings(configuration)
@@ -126,7 +129,7 @@ export const connected = (configuration: Configuration, growing: TopologyWatch.G
           Effect.andThen(Restored.requireRejoined, copies),
           (cache) =>
             forFronts.connect(settings, { ...linked, ...addresses, copies: cache, cellAccountsMax, copyAgeMillis })
-        )
+        ).pipe(Effect.tap(SplitNotices.send({ ...linked, ...addresses }, settings.publicUrl)))
     }
   })
 

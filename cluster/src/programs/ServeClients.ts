@@ -1,4 +1,5 @@
 /** Starts the front's HTTP server. If it cannot listen, the error names the settings to change. */
+import * as SplitNotices from "@rookery/datacenters/split/Notices"
 import * as Processor from "@rookery/front/features/media/pictures/Processor"
 import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import * as Front from "@rookery/front/Front"
@@ -37,7 +38,10 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
     const objects = folder === undefined ? yield* MediaStore : MediaStoreFolder.make(folder, own.disks)
     const front = { ...yield* withFfmpeg(own), freesUploads: true, isCopy: yield* Copy.isCopy }
     const serve = Front.serve(front, others, endedProcesses, web, levels)
-    return yield* Effect.provideService(serve, MediaStore, objects)
+    return yield* Effect.tap(
+      Effect.provideService(serve, MediaStore, objects),
+      ({ server }) => SplitNotices.listen(server)
+    )
   }).pipe(
     Effect.catchTag(
       "ListenError",

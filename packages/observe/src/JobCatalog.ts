@@ -132,7 +132,8 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "topology-report": "records the known topology"
   },
   "Fronts, with several datacenters": {
-    "change-feed-receive": "learns which remote posts have changed"
+    "change-feed-receive": "learns which remote posts have changed",
+    "split-notices": "stops a cell that was restored from before its split"
   },
   "Runners, with several datacenters": {
     "owner-invalidations": "drops changed posts from the cache that answers other datacenters",

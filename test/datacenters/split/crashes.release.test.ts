@@ -26,7 +26,7 @@ it.live("no acknowledged write is lost, and nothing is sent twice", () =>
     const cancel = (code = 0) => site.run("a", ["datacenters", "split", "c", "--cancel"], code)
     const refusesServer = Effect.fnUntraced(function*(env, reason: string) {
       const { code, output } = yield* Program.run("one", [], env)
-      assert.include(output, reason)
+      assert.include(output, reason, output)
       assert.notStrictEqual(code, 0)
     })
     const killAt = Effect.fnUntraced(function*(copy: string, line: RegExp, signal = "SIGKILL") {
@@ -130,7 +130,7 @@ it.live("no acknowledged write is lost, and nothing is sent twice", () =>
     yield* site.stop("a")
     assert.include(
       (yield* Program.run("rookery", ["datacenters", "rejoin"], restored)).output,
-      "from before c was split from this cell"
+      "a does not know that c was split from a: restore a backup from after the split"
     )
     for (const cell of ["b", "c"]) yield* site.stop(cell)
   }), 1_500_000)

@@ -71,6 +71,12 @@ const read = (
   Effect.gen(function*() {
     const messages: Array<Message> = []
     for (const arrival of arrivals) {
+      const { conflict } = arrival
+      if (conflict?.lacking === nameOf(context, origin)) {
+        yield* refuse(context, origin, arrival, `split: ${conflict.reason}`)
+      }
+      // If this process lacks the split, the message comes again, until a process with the new topology takes it.
+      if (conflict !== undefined) continue
       const decoded = GossipMessage.decode(context.datacenters, origin, arrival.data)
       if (decoded._tag === "Refused") yield* refuse(context, origin, arrival, decoded.reason)
       else {

@@ -6,6 +6,7 @@
  * missing data by comparison.
  */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
+import type { Conflict } from "../split/KnownSplits.ts"
 
 /**
  * The NATS server of this datacenter refused the messages or is unreachable. Some may have been stored. Repeat the call
@@ -61,6 +62,8 @@ export interface IncomingMessage {
    * once.
    */
   readonly deliveries: number
+  /** Set if the message must not be applied, since its sender and this process disagree about a split. */
+  readonly conflict?: Conflict | undefined
   /**
    * Marks the message as processed, for all processes of this datacenter. If the acknowledgement is lost, the message
    * comes again.

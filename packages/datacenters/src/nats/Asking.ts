@@ -15,7 +15,9 @@ import {
   type LinkState
 } from "../links/DatacenterLinks.ts"
 import { asksUnderWayMax, checkKind } from "../links/LinkBounds.ts"
+import * as SplitRequests from "../messages/requests/SplitRequests.ts"
 import * as LinkNames from "./LinkNames.ts"
+import type { SplitHeader } from "./SplitHeader.ts"
 
 /** The first byte of an answer. After a refusal, the rest is its reason in UTF-8. */
 const okByte = 0
@@ -47,16 +49,25 @@ const errorOf = (datacenter: string, isConnected: boolean) => (cause: unknown): 
 const count = (datacenter: string, result: "ok" | "refused" | "down" | "nobody" | "timeout") =>
   Effect.sync(() => void linkRequests.at(datacenter, result).value++)
 
+/** The command that splits a cell asks before and after the others get the new topology. */
+const conflictIn = (splits: SplitHeader, kind: string, sender: string, message: Msg): string | undefined =>
+  kind === SplitRequests.step.name ? undefined : splits.conflictWith(sender, message)?.reason
+
 /** Returns the function that sends requests to one datacenter, over our connection in its account. */
-export const asker = (connection: NatsConnection, datacenter: string, state: () => LinkState) => {
+export const asker = (connection: NatsConnection, datacenter: string, state: () => LinkState, splits: SplitHeader) => {
   const permits = Semaphore.makeUnsafe(asksUnderWayMax)
   const busy = new AskRefused({ datacenter, reason: "too many concurrent requests" })
   const send = (kind: string, data: Uint8Array, timeout: number) =>
     Effect.tryPromise({
-      try: () => connection.request(LinkNames.question(datacenter, kind), data, { timeout }),
+      try: () => connection.request(LinkNames.question(datacenter, kind), data, { ...splits.options(), timeout }),
       catch: (cause) => errorOf(datacenter, state().connected)(cause)
     }).pipe(
-      Effect.flatMap((message) => decode(datacenter, message.data)),
+      Effect.flatMap((message) => {
+        const reason = conflictIn(splits, kind, datacenter, message)
+        return reason === undefined
+          ? decode(datacenter, message.data)
+          : Effect.fail(new AskRefused({ datacenter, reason }))
+      }),
       permits.withPermitsIfAvailable(1),
       Effect.flatMap(Option.match({ onNone: () => Effect.fail(busy), onSome: Effect.succeed }))
     )
@@ -76,7 +87,7 @@ export const asker = (connection: NatsConnection, datacenter: string, state: () 
  * subject.
  */
 export const answering =
-  (connection: NatsConnection, own: string, others: ReadonlyArray<string>) =>
+  (connection: NatsConnection, own: string, others: ReadonlyArray<string>, splits: SplitHeader) =>
   (kind: string, handler: AskHandler): Effect.Effect<void, LinkError, Scope.Scope> =>
     Effect.gen(function*() {
       yield* checkKind(kind)
@@ -85,8 +96,12 @@ export const answering =
       const reply = (message: Msg): void => {
         const from = LinkNames.asker(message.reply)
         if (from === undefined || !others.includes(from)) return
-        const send = Effect.map(answer(message.data.slice(), from), (outcome) => {
-          if (!connection.isClosed()) message.respond(encode(outcome))
+        const reason = conflictIn(splits, kind, from, message)
+        const answered: Effect.Effect<Answering.Answer> = reason === undefined
+          ? answer(message.data.slice(), from)
+          : Effect.succeed({ _tag: "Refused", reason })
+        const send = Effect.map(answered, (outcome) => {
+          if (!connection.isClosed()) message.respond(encode(outcome), splits.options())
         })
         Effect.runForkWith(context)(send)
       }

@@ -11,6 +11,7 @@ import * as linkNames from "./LinkNames.ts"
 import * as LinkProbe from "./LinkProbe.ts"
 import * as OwnStream from "./OwnStream.ts"
 import * as Puller from "./Puller.ts"
+import * as SplitHeader from "./SplitHeader.ts"
 import * as StreamId from "./StreamId.ts"
 
 export interface LinksNatsOptions {
@@ -20,6 +21,8 @@ export interface LinksNatsOptions {
   readonly name: string
   readonly own: string
   readonly others: ReadonlyArray<string>
+  /** Returns the splits that this process knows now (`KnownSplits.textOf`). Default: none. */
+  readonly splits?: () => string
   readonly users: {
     readonly own: User
     /** Our users in the accounts of the other datacenters, by datacenter name. */
@@ -49,19 +52,19 @@ const openAs = (options: LinksNatsOptions, user: User | undefined) =>
   )
 
 /** Creates the connection to the account of one other datacenter. */
-const makePeer = (options: LinksNatsOptions, origin: string, user: User | undefined) =>
+const makePeer = (options: LinksNatsOptions, splits: SplitHeader.SplitHeader, origin: string, user: User | undefined) =>
   Effect.gen(function*() {
     const connection = yield* openAs(options, user)
     const state = yield* LinkProbe.run(connection, origin, options.own)
     const receive = Stream.unwrap(Effect.gen(function*() {
       const incoming = yield* Queue.unbounded<IncomingMessage>()
       for (const { name } of linkNames.consumers(options.own)) {
-        yield* Puller.run(connection, origin, options.own, name, incoming)
+        yield* Puller.run(connection, origin, options.own, name, incoming, splits)
       }
       return Stream.fromQueue(incoming)
     }))
     const streamId = StreamId.read(connection, origin, options.own)
-    return { state, receive, streamId, ask: Asking.asker(connection, origin, state) }
+    return { state, receive, streamId, ask: Asking.asker(connection, origin, state, splits) }
   })
 
 export interface LinksNats {
@@ -82,8 +85,9 @@ export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkEr
     const { own } = options
     const others = [...options.others]
     const scope = yield* Effect.scope
+    const splits = SplitHeader.make(own, options.splits ?? (() => ""))
     const owner = yield* openAs(options, options.users.own)
-    const stream = yield* OwnStream.make(owner, others, {
+    const stream = yield* OwnStream.make(owner, others, splits, {
       ackMillis: ackMillisDefault,
       ...OwnStream.streamDefaults,
       ...options.stream
@@ -93,7 +97,10 @@ export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkEr
       Effect.suspend(() =>
         peers.has(origin)
           ? Effect.void
-          : Effect.map(Scope.provide(makePeer(options, origin, user), scope), (peer) => void peers.set(origin, peer))
+          : Effect.map(
+            Scope.provide(makePeer(options, splits, origin, user), scope),
+            (peer) => void peers.set(origin, peer)
+          )
       )
     yield* Effect.forEach(others, (origin) => open(origin, options.users.others[origin]), { concurrency: "unbounded" })
     const links: Links["Service"] = {
@@ -106,7 +113,7 @@ export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkEr
           checkQuestion(datacenter, kind, data, others),
           Effect.suspend(() => peers.get(datacenter)!.ask(kind, data, timeoutMillis))
         ),
-      answer: Asking.answering(owner, own, others),
+      answer: Asking.answering(owner, own, others, splits),
       waitingFor: stream.waitingFor,
       streamId: (origin) => peers.get(origin)?.streamId ?? Effect.die(noSuchOrigin(origin)),
       state: (origin) => {

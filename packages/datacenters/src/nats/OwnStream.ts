@@ -21,6 +21,7 @@ import { Effect, type Scope } from "effect"
 import { LinkError, type OutgoingMessage } from "../links/DatacenterLinks.ts"
 import { inFlightMax } from "../links/LinkBounds.ts"
 import * as linkNames from "./LinkNames.ts"
+import type { SplitHeader } from "./SplitHeader.ts"
 
 export interface StreamOptions {
   readonly ackMillis: number
@@ -99,6 +100,7 @@ export interface OwnStream {
 export const make = (
   connection: NatsConnection,
   readers: ReadonlyArray<string>,
+  splits: SplitHeader,
   options: StreamOptions
 ): Effect.Effect<OwnStream, LinkError, Scope.Scope> =>
   Effect.gen(function*() {
@@ -132,7 +134,11 @@ export const make = (
       Effect.tryPromise({
         try: () => {
           const subject = message.to._tag === "All" ? linkNames.toAll : linkNames.toOne(message.to.datacenter)
-          return client.publish(subject, message.data, { msgID: message.id, timeout: callMillisMax })
+          return client.publish(subject, message.data, {
+            ...splits.options(),
+            msgID: message.id,
+            timeout: callMillisMax
+          })
         },
         catch: fail("the server did not store the message")
       })

@@ -13,6 +13,7 @@ import { Effect, Queue, type Scope } from "effect"
 import type { IncomingMessage } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"
 import * as PullWindow from "./PullWindow.ts"
+import type { SplitHeader } from "./SplitHeader.ts"
 
 const tickMillis = 250
 
@@ -27,6 +28,7 @@ interface State {
   readonly inbox: string
   readonly arrivals: Queue.Queue<IncomingMessage>
   readonly window: PullWindow.PullWindow
+  readonly splits: SplitHeader
 }
 
 /** Requests more messages if few are requested and the queue has space. */
@@ -54,6 +56,7 @@ const respond = (state: State, message: Msg, answer: Uint8Array): Effect.Effect<
 const toIncomingMessage = (state: State, message: Msg): IncomingMessage => ({
   data: message.data.slice(),
   deliveries: deliveriesOf(message.reply!),
+  conflict: state.splits.conflictWith(state.origin, message),
   ack: respond(state, message, ack),
   refuse: (reason) =>
     Effect.suspend(() => {
@@ -85,11 +88,12 @@ export const run = (
   origin: string,
   own: string,
   consumer: string,
-  arrivals: Queue.Queue<IncomingMessage>
+  arrivals: Queue.Queue<IncomingMessage>,
+  splits: SplitHeader
 ): Effect.Effect<void, never, Scope.Scope> =>
   Effect.gen(function*() {
     const inbox = createInbox(LinkNames.inboxPrefix(own))
-    const state: State = { connection, origin, consumer, inbox, arrivals, window: PullWindow.make() }
+    const state: State = { connection, origin, consumer, inbox, arrivals, splits, window: PullWindow.make() }
     const subscribe = Effect.sync(() =>
       connection.subscribe(inbox, {
         callback: (error, message) => {

@@ -55,6 +55,7 @@ const unsentOf = (sql: SqlClient.SqlClient): Map<bigint, Unsent> =>
  */
 export const nextBatches = (
   sql: SqlClient.SqlClient,
+  { datacenters }: Settings,
   limit: number,
   batchesMax: number
 ): Sql<ReadonlyArray<GossipBatch>> =>
@@ -62,7 +63,8 @@ export const nextBatches = (
     sql<Row>`
       WITH ${sql.literal(Hold.notePause)}
       SELECT id, destination, kind, payload, created_at AS "createdAt" FROM gossip_outbox
-      WHERE kind <= ${lastKind}::int AND ${sql.literal(Hold.isNotHeld)} ORDER BY id LIMIT ${limit}`,
+      WHERE kind <= ${lastKind}::int AND ${sql.literal(Hold.isNotHeld)}
+        AND ${sql.literal(Hold.knowsAllHalves(datacenters.names.length))} ORDER BY id LIMIT ${limit}`,
     (rows) => {
       const unsent = unsentOf(sql)
       const waiting = new Set(rows.map(keyOf))

@@ -48,8 +48,7 @@ const ready = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: Gos
   if (!connected) return yield* Effect.fail("its link to this datacenter is down")
   if (pending === Infinity) return yield* Effect.fail("its link to this datacenter is slow")
   if (pending > 0) return yield* Effect.fail(`it has not applied ${pending} messages of this datacenter yet`)
-  const halves = context.datacenters.splits?.filter(({ from }) => from === asker).map(({ to }) => nameOf(context, to))
-  return { ...(yield* Restored.unasked(sql)).includes(asker) && { isBehind: true }, ...halves?.length && { halves } }
+  return (yield* Restored.unasked(sql)).includes(asker) ? { isBehind: true } : {}
 })
 
 const votes = (sql: SqlClient.SqlClient, asker: number, after: RejoinRequests.VoteKey | null) =>

@@ -21,6 +21,7 @@ import { Refused } from "../Refused.ts"
 import * as RestrictionsFirst from "../restrictions/RestrictionsFirst.ts"
 import * as RestrictionsLive from "../restrictions/RestrictionsLive.ts"
 import * as WaitingStore from "../restrictions/WaitingStore.ts"
+import { isConflict } from "../split/KnownSplits.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import { nameOf, others as allOthers } from "../Topology.ts"
 import * as AdoptAccounts from "./AdoptAccounts.ts"
@@ -57,22 +58,16 @@ export const check = Effect.fnUntraced(
     }
     const schedule = Schedule.spaced("250 millis").pipe(Schedule.upTo({ duration: waitMillis }))
     for (const other of others) {
-      const { halves = [] } = yield* ask(context, other, RejoinRequests.ready, {}).pipe(
-        Effect.retry({ schedule }),
+      yield* ask(context, other, RejoinRequests.ready, {}).pipe(
+        Effect.retry({ schedule, while: ({ reason }) => !isConflict(reason) }),
         Effect.mapError(({ datacenter, reason }) =>
           new Refused({
-            message:
+            message: isConflict(reason) ?
+              reason :
               `${datacenter} is not ready (${reason}): try again when it is. Only if it is lost too, add --without ${datacenter}`
           })
         )
       )
-      // A backup may bring its old topology along. Two cells would then own the same accounts.
-      const unknown = halves.find((name) => !context.datacenters.names.includes(name))
-      if (unknown !== undefined) {
-        return yield* new Refused({
-          message: `the backup is from before ${unknown} was split from this cell: restore a later one`
-        })
-      }
     }
   }
 )

@@ -8,7 +8,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { kinds } from "../messages/ReplicatedChange.ts"
 
-const { hold: holdSetting, holder: holderSetting } = SplitSettings.names
+const { hold: holdSetting, holder: holderSetting, machines: machinesSetting } = SplitSettings.names
 
 /**
  * For the statement that reads the outbox: a common table expression, and the condition that rows may be sent. The
@@ -17,6 +17,14 @@ const { hold: holdSetting, holder: holderSetting } = SplitSettings.names
 export const notePause = `paused AS (
   UPDATE cluster_settings SET value = 'paused' WHERE name = '${holdSetting}' AND value = 'asked')`
 export const isNotHeld = `NOT EXISTS (SELECT FROM cluster_settings WHERE name = '${holdSetting}')`
+
+/**
+ * A further condition for sending, given the number of datacenters that this process knows. A process that was cut off
+ * during the switch has the old topology, and both halves would refuse its messages.
+ */
+export const knowsAllHalves = (known: number): string => `NOT EXISTS (
+  SELECT FROM unnest((SELECT value FROM cluster_settings WHERE name = '${machinesSetting}')::int[]) m
+  WHERE (SELECT homes[m + 1] FROM gossip_datacenters WHERE own) >= ${known})`
 
 /** Names a split by the cell that is split and the new one. */
 export const holderOf = (from: string, to: string): string => `${from} into ${from} and ${to}`

@@ -44,6 +44,23 @@ describe("the applier", () => {
       ])
     })))
 
+  it.effect("refuses the message of a sender that lacks a split, and leaves one waiting if this process lacks it", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { apply, calls } = GossipFixture.applied()
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1, {
+        apply,
+        saveRefused: () => Effect.void
+      })
+      const fates = []
+      for (const lacking of GossipFixture.names.slice(0, 2)) {
+        const { fate, message } = GossipFixture.arrival(GossipMessage.encode("east", [GossipFixture.post(0)]))
+        yield* Applier.applyAll(context, 0, deps, [{ ...message, conflict: { lacking, reason: "why" } }])
+        fates.push(fate)
+      }
+      assert.deepStrictEqual(fates, [{ acked: 0, refused: ["split: why"] }, { acked: 0, refused: [] }])
+      assert.isEmpty(calls.flat())
+    })))
+
   it.effect("applies many small messages in one transaction, and splits large ones into several", () =>
     Effect.scoped(Effect.gen(function*() {
       const { apply, calls } = GossipFixture.applied()

@@ -7,11 +7,34 @@ import { toAll, toOne } from "../../src/links/DatacenterLinks.ts"
 import * as LinkNames from "../../src/nats/LinkNames.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
 import { type Name, names, overNats, until } from "./LinksSetup.ts"
-import { bytes, describeWith, reading } from "./LinksSuite.ts"
+import { bytes, connected, describeWith, has, outgoing, reading } from "./LinksSuite.ts"
 
 const consumersOfEast = ["west", "south"].flatMap(LinkNames.consumers).length
 
 describeWith("Links over NATS servers", overNats, (test, setup) => {
+  test("a half and a cell that does not know its split refuse each other, except for the steps of a split", () =>
+    Effect.gen(function*() {
+      const [restored, half] = [yield* setup().open("east"), yield* setup().open("south", "east>south")]
+      const conflict = "east does not know that south was split from east: restore a backup from after the split"
+      const handled: Array<string> = []
+      for (const [asker, other] of [[restored, half], [half, restored]]) {
+        for (const kind of ["digest", "split-step"]) {
+          yield* other.answer(kind, (data) => Effect.sync(() => (handled.push(kind), data)))
+        }
+        yield* connected(asker, other.own)
+        const ask = (kind) => asker.ask(other.own, kind, bytes("?"), 5_000)
+        yield* Effect.retry(ask("split-step"), { schedule: Schedule.spaced(50), times: 100 })
+        assert.strictEqual((yield* Effect.flip(ask("digest"))).reason, conflict)
+
+        const conflicts = new Set()
+        const texts = yield* reading(other, asker.own, (one) => (conflicts.add(one.conflict?.reason), one.ack))
+        yield* asker.send([outgoing("a change", other.own)])
+        yield* has(texts, "a change")
+        assert.deepStrictEqual([...conflicts], [conflict])
+      }
+      assert.notInclude(handled, "digest")
+    }))
+
   /** A connection to the server of `at`, with the credentials of `who` for the account of `origin`. */
   const intruder = (at: Name, origin: Name, who: Name) =>
     Effect.acquireRelease(

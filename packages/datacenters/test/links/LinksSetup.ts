@@ -52,6 +52,8 @@ const temporaryFolder = Effect.acquireRelease(
 )
 
 export interface NatsLinksSetup extends LinksSetup {
+  /** `splits` are those that the process knows. */
+  readonly open: (own: Name, splits?: string) => Effect.Effect<LinksService, unknown, Scope.Scope>
   readonly network: LinkNetwork.LinkNetwork
   readonly servers: ReadonlyMap<string, LinkedNats.LinkedNats>
   readonly stop: (name: Name) => Effect.Effect<void>
@@ -72,13 +74,14 @@ export const overNats: Effect.Effect<NatsLinksSetup, unknown, Scope.Scope> = Eff
   })
   const stop = (name: Name) => Scope.close(running.get(name)!, Exit.void)
   yield* Effect.forEach(names, start, { concurrency: "unbounded" })
-  const open = (own: Name) => {
+  const open = (own: Name, splits = "") => {
     const { credentials, url } = servers.get(own)!
     return build(LinksNats.layer({
       url,
       name: "test",
       own,
       others: names.filter((name) => name !== own),
+      splits: () => splits,
       users: credentials,
       stream: { ackMillis, bytesMax: 64 * 1_024 ** 2 }
     }))

@@ -32,6 +32,7 @@ const makeNorth = Effect.gen(function*() {
     Effect.map(
       Layer.build(Layer.provideMerge(GossipStore.layer({ ...settings, datacenters }), Database.makeLayer())),
       (context) => ({
+        datacenters,
         number: datacenters.own,
         run: (effect) => Effect.provideContext(Effect.andThen(GossipStore.GossipStore, effect), context)
       })
@@ -82,6 +83,8 @@ it.live("holds its changes, and then gives each to the half that it concerns", (
     yield* hold.end("south", "west")
     assert.isEmpty(yield* GossipFixture.takeOutgoing(north), "the end of another split changes nothing")
     yield* hold.end("south", "east")
+    assert.isEmpty(yield* GossipFixture.takeOutgoing(north), "this process still has the old topology")
+    yield* Datacenters.add(north.datacenters, half)
     const sent = (yield* GossipFixture.takeOutgoing(north)).filter(({ destination }) => destination !== -1)
     for (const { change, destination } of sent) {
       assert.isUndefined(ownershipViolation({ ...after, own: destination }, 0, change))

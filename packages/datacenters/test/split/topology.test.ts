@@ -4,6 +4,7 @@ import * as Secrets from "@rookery/front/features/auth/Secrets"
 import { Effect } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import * as SecretOwner from "../../src/http/SecretOwner.ts"
+import * as KnownSplits from "../../src/split/KnownSplits.ts"
 
 const cell = (name, first, last, from?, machines?) => ({
   name,
@@ -44,3 +45,12 @@ it.effect("a running process takes in the split of another cell, but not that of
     assert.deepStrictEqual(atB, next)
     assert.isFalse(Datacenters.isExtendedBy(atB, Datacenters.make([...all.slice(0, 3), cell("d", 112, 127)], "b")))
   }))
+
+it("two datacenters conflict only about a split of one of them", () => {
+  const party = (name, known) => ({ name, splits: KnownSplits.textOf(Datacenters.make(all.slice(0, known), name)) })
+  const conflict = (one, other) => KnownSplits.conflictOf(party(...one), party(...other))?.reason
+  assert.isUndefined(conflict(["a", 4], ["b", 4]))
+  assert.isUndefined(conflict(["a", 4], ["b", 3]), "both take in the split of c while they run")
+  assert.match(conflict(["a", 2], ["b", 3]), /^a does not know that c was split from a: restore/)
+  assert.match(conflict(["d", 4], ["b", 3]), /^b does not know that d was split from c: give it the current topology/)
+})

@@ -274,6 +274,7 @@ const finish = Effect.fnUntraced(function*(work: Work, found: Seal.Seal) {
 const prepare = Effect.fnUntraced(function*(wanted: Wanted, report: Report) {
   const configuration = yield* load
   const seal = yield* Halves.inOrigin(configuration)(Seal.read)
+  if (seal?.step === "outdated") return yield* refuse(Seal.refusalOf(seal)!)
   if (seal !== undefined && seal.step !== "open" && seal.to !== wanted.name) {
     return yield* refuse(`the split that is under way is that of ${seal.to}: repeat or cancel it first`)
   }

@@ -10,13 +10,9 @@ export const ChangesRequest = Schema.fromJsonString(Range)
 
 /**
  * Is refused while messages of the asker still wait to be applied. `isBehind`: the responding datacenter has rejoined
- * without the asker. `halves` names the cells that were split from the asker.
+ * without the asker.
  */
-export const ready = kind(
-  "copy-ready",
-  {},
-  { isBehind: Schema.optionalKey(Schema.Boolean), halves: Schema.optionalKey(Schema.Array(Schema.String)) }
-)
+export const ready = kind("copy-ready", {}, { isBehind: Schema.optionalKey(Schema.Boolean) })
 
 /** Rows that one request for votes, usernames or moves reads. The answer has those that concern the asker. */
 export const rowsMax = 2_000

@@ -59,8 +59,10 @@ export const ofSecrets = (secrets: () => ReadonlyArray<string>, now: () => numbe
   }
 })
 
+export const secretsOf = (store: InstanceStore["Service"]) => store.secrets("media links", () => Secrets.mint())
+
 export const make = (store: InstanceStore["Service"], tables: WatchedTables): Effect.Effect<MediaLinks> =>
   Effect.map(
-    tables.watch(["server_secrets"], store.secrets("media links", () => Secrets.mint())),
+    tables.watch(["server_secrets"], secretsOf(store)),
     ({ current }) => ofSecrets(current)
   )
