@@ -51,6 +51,14 @@ export const lockFolder = async (folder: string): Promise<() => Promise<void>> =
   }
 }
 
+/** Replaces the folder `to` with a copy that no process has locked. */
+export const copyFolder = async (from: string, to: string): Promise<void> => {
+  await rm(to, { recursive: true, force: true })
+  // Node's own `cp` does not keep the files' owner.
+  await run("cp", ["-Rp", from, to])
+  for (const file of ["owner", "data/postmaster.pid"]) await rm(join(to, file), { force: true })
+}
+
 /**
  * Returns the user id for the server. Undefined if this process is not root. Otherwise it is the owner of the existing
  * data, so that an ordinary user's folder stays theirs, or `unprivileged` if there is no data or root owns it.

@@ -2,20 +2,12 @@
 import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
-import { execFile } from "node:child_process"
-import { chown, rm, stat, writeFile } from "node:fs/promises"
+import { chown, stat, writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import { promisify } from "node:util"
+import { copyFolder } from "./PostgresFolder.ts"
 
 /** `cp` fails if the server deletes a file meanwhile. */
 const copiesMax = 5
-
-const copyFolder = async (from: string, to: string): Promise<void> => {
-  await rm(to, { recursive: true, force: true })
-  // Node's own `cp` does not keep the owner.
-  await promisify(execFile)("cp", ["-Rp", from, to])
-  for (const file of ["owner", "data/postmaster.pid"]) await rm(join(to, file), { force: true })
-}
 
 const writeInto = async (folder: string, files: Readonly<Record<string, string>>): Promise<void> => {
   const { gid, uid } = await stat(folder)

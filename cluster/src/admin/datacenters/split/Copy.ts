@@ -6,13 +6,12 @@ import { quoted } from "@rookery/store/backup/Layout"
 import * as Seal from "@rookery/store/cluster/SplitSeal"
 import { Effect, Result } from "effect"
 import { SqlClient } from "effect/sql"
-import { execFile } from "node:child_process"
 import { existsSync } from "node:fs"
 import { open, readdir, rename, rm } from "node:fs/promises"
 import { dirname, join } from "node:path"
-import { isDeepStrictEqual, promisify } from "node:util"
+import { isDeepStrictEqual } from "node:util"
 import * as EmbeddedPostgres from "../../../servers/EmbeddedPostgres.ts"
-import { lockFolder, recover } from "../../../servers/PostgresFolder.ts"
+import { copyFolder, lockFolder, recover } from "../../../servers/PostgresFolder.ts"
 import { AdminError } from "../../AdminError.ts"
 import { embeddedFolder } from "../../Database.ts"
 import * as Halves from "./Halves.ts"
@@ -131,18 +130,15 @@ const flush = async (path: string): Promise<void> => {
 }
 
 /** Postgres trusts a data folder that was shut down in order, so the copy must be on the disk before it gets its name. */
-const copyFolder = async (from: string, to: string): Promise<void> => {
+const copyStopped = async (from: string, to: string): Promise<void> => {
   const draft = `${to}.new`
   const unlock = await lockFolder(from)
   try {
     await recover(from)
-    await rm(draft, { recursive: true, force: true })
-    // Node's own `cp` does not keep the owner.
-    await promisify(execFile)("cp", ["-Rp", from, draft])
+    await copyFolder(from, draft)
   } finally {
     await unlock()
   }
-  await rm(join(draft, "owner"), { force: true })
   for (const entry of await readdir(draft, { recursive: true, withFileTypes: true })) {
     if (entry.isFile() || entry.isDirectory()) await flush(join(entry.parentPath, entry.name))
   }
@@ -155,7 +151,7 @@ const copyFolder = async (from: string, to: string): Promise<void> => {
 export const make = Effect.fnUntraced(function*(configuration: Configuration, copy: Copy) {
   if (copy.kind === "folder" && !existsSync(copy.folder)) {
     yield* Effect.tryPromise({
-      try: () => copyFolder(embeddedFolder(configuration.dataDir), copy.folder),
+      try: () => copyStopped(embeddedFolder(configuration.dataDir), copy.folder),
       catch: (cause) => refuse(`the database cannot be copied to ${copy.folder}: ${reasonOf(cause)}`)
     })
   }
