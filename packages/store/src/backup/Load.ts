@@ -88,7 +88,7 @@ const forgetUnfinishedArchive = [
  * The processes that ran during the backup do not use this database. With their leases, it would keep what only their
  * release needs. The high waters stay, so no id is used twice.
  */
-const endLeases = `UPDATE machine_leases SET expires_at = 0 WHERE holder <> '${sharedHolder}'`
+const endLeases = `UPDATE machine_leases SET holder = NULL, expires_at = 0 WHERE holder <> '${sharedHolder}'`
 
 /**
  * Builds the schema of the backup, loads the rows, and migrates to the schema of this version. `onIndexed` gets the
