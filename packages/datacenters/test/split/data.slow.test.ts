@@ -3,13 +3,14 @@ import { assert, inject, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Archive from "@rookery/store/archive/Archive"
 import { decode } from "@rookery/store/archive/Chunk"
+import * as MemberSecret from "@rookery/store/cluster/MemberSecret"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import * as LeaseStore from "@rookery/store/ids/LeaseStore"
 import { releaseSharedPictures } from "@rookery/store/links/LinkStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
-import { Effect, Stream } from "effect"
+import { Effect, Redacted, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { verdicts } from "../../src/messages/ReplicatedChange.ts"
@@ -97,6 +98,14 @@ const halfOf = (own) => ({
   other: 1 - own,
   isNew: own === 1
 })
+
+it.live("the members of a half have another secret than those from before the split", () =>
+  Effect.flatMap(TestCluster.database(inject("postgresUrl")), (url) =>
+    on(url)(Effect.gen(function*() {
+      const before = yield* MemberSecret.obtain
+      yield* convertHalf(halfOf(0))
+      assert.notStrictEqual(Redacted.value(yield* MemberSecret.obtain), Redacted.value(before))
+    }))))
 
 /** Runs a test on the old half, right after the cut. */
 const afterCut = (test) => () =>

@@ -4,6 +4,7 @@
  */
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Catalog from "@rookery/store/catalog/Catalog"
+import * as MemberSecret from "@rookery/store/cluster/MemberSecret"
 import * as Moments from "@rookery/store/db/Moments"
 import { int2s, texts } from "@rookery/store/db/Statement"
 import { sharedHolder } from "@rookery/store/ids/MachineRanges"
@@ -53,6 +54,8 @@ const saveLeases = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { datac
     yield* sql`UPDATE machine_leases SET holder = NULL, expires_at = 0 WHERE holder <> ${sharedHolder}`
   }
   yield* sql`DELETE FROM topology_readers`
+  // Each half makes its own, so that its runners accept neither the other half nor a front from before the split.
+  yield* sql`DELETE FROM cluster_settings WHERE name = ${MemberSecret.setting}`
   const ofRunners = yield* sql<{ name: string }>`
     SELECT name FROM unnest(ARRAY['cluster_locks', 'cluster_runners']) name WHERE to_regclass(name) IS NOT NULL`
   yield* runAll(sql, ofRunners.map(({ name }) => `DELETE FROM ${name}`))
