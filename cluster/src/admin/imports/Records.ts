@@ -1,6 +1,7 @@
 /** Reads one line of an import by the table in Fields.ts, and checks what can be checked in it alone. */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import * as PostText from "@rookery/domain/formatting/PostText"
+import * as TypedMentions from "@rookery/domain/formatting/TypedMentions"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { postCharacters } from "@rookery/domain/instance/OptionLimits"
 import * as Audience from "@rookery/domain/posts/Audience"
@@ -9,7 +10,6 @@ import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { groupKinds, type Kind, kinds, type Staged } from "@rookery/store/imports/Staging"
 import { Predicate, Result } from "effect"
 import * as Fields from "./Fields.ts"
@@ -69,8 +69,8 @@ const causeOf = (result: Read<unknown>, name: string): string | undefined =>
   Result.isFailure(result) ? about(name, result.failure) : undefined
 
 /** An export writes the current name of a renamed person, so the length of a name must not decide whether a post fits. */
-const withShortNames = (text: string): string =>
-  TextTokens.withNames(text, (name) => Fields.isUsername(name) ? "x" : name)
+const withShortNames = (source: PostText.Source): string =>
+  TypedMentions.withNames(source, (name) => Fields.isUsername(name) ? "x" : undefined)
 
 const problemOfPost = (post: Fields.Line<"post">, { app, hasAudiences }: Rules): string | undefined => {
   const { feeds = [], reply_policy = "everybody", text = "" } = post
@@ -82,7 +82,9 @@ const problemOfPost = (post: Fields.Line<"post">, { app, hasAudiences }: Rules):
     return `group: a post with the visibility ${post.visibility} is in none`
   }
   if (!hasContent(text, post.custom, post.pictures)) return "text: is empty"
-  if (!TextLength.fitsInPost(withShortNames(text), postCharacters.max, post.spoiler_text)) {
+  if (
+    !TextLength.fitsInPost(withShortNames({ text, format: post.content_type }), postCharacters.max, post.spoiler_text)
+  ) {
     return `text: has more than ${postCharacters.max} characters`
   }
   const tooComplex = PostText.problemOf({ text, format: post.content_type })

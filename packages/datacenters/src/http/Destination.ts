@@ -148,12 +148,14 @@ const ofNewName = ({ admit, refund = Effect.void, topology }: NameDeps, name: st
 
 const loginMax = 320
 
-/** Returns the datacenter that owns the account with this username or e-mail address. */
+/** Returns the datacenter that owns the account with this username, former username or e-mail address. */
 export const ofLogin = (deps: NameDeps, login: unknown): Effect.Effect<Destination, ApiError | StoreError> =>
   Effect.gen(function*() {
     const name = typeof login === "string" ? login.replaceAll("\0", "").trim() : ""
     if (name === "" || name.length > loginMax) return undefined
-    const row = yield* deps.accounts.byUsername(name)
+    const named = yield* deps.accounts.byUsername(name)
+    const current = named !== undefined || name.includes("@") ? undefined : yield* deps.accounts.nameAfterRename(name)
+    const row = current === undefined ? named : yield* deps.accounts.byUsername(current)
     if (row !== undefined) return onlyRemote(deps.topology, Datacenters.ownerOf(deps.topology.datacenters, row.id))
     if (!name.includes("@")) return yield* ofNewName(deps, name)
     const own = yield* deps.accounts.credentials(name)

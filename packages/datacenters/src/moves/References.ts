@@ -82,6 +82,14 @@ const copyLeftChats = (sql: Step.StepContext["sql"], { former, successor }: Step
   SELECT account, ARRAY(SELECT DISTINCT unnest(array_replace(people, ${former}, ${successor})) ORDER BY 1), created_at
   FROM left_chats WHERE ${former} = ANY(people) ON CONFLICT DO NOTHING`
 
+/**
+ * Lets a third datacenter find the person whom its posts mention by the former account. Its row has no username and counts
+ * as finished, since only the two datacenters of a move continue it.
+ */
+const rememberMove = (sql: Step.StepContext["sql"], { former, successor }: Step.Move) => sql`
+  INSERT INTO account_moves (former, successor, username, finished) SELECT ${former}, ${successor}, '', true
+  WHERE is_remote(${former}) AND is_remote(${successor}) ON CONFLICT DO NOTHING`
+
 /** Handles the rows of the next people of this datacenter. */
 export const step = Step.make(
   MoveRequests.references,
@@ -93,6 +101,7 @@ export const step = Step.make(
     if (request.table === "blocks" && request.after === null) {
       yield* copyGroupRemovals(sql, request)
       yield* copyLeftChats(sql, request)
+      yield* rememberMove(sql, request)
     }
     const [owner, target] = table.columns
     const rows = yield* sql<{ account: AccountId }>`

@@ -84,11 +84,12 @@ export const usernames = (
     })
   )
 
+/** A row without a username is that of a third datacenter, which does not know how far the move has come. */
 const moves = (sql: SqlClient.SqlClient, asker: number, after: AccountId | null) =>
   Effect.map(
     sql<{ former: AccountId; successor: AccountId; username: string; finished: boolean }>`
       SELECT former, successor, username, finished FROM account_moves
-      WHERE former > ${
+      WHERE username <> '' AND former > ${
         after ?? 0n
       } AND ${asker}::smallint IN (home_of(former), home_of(successor)) ORDER BY former LIMIT ${rowsMax}`,
     (rows) => ({ rows, next: rows[rowsMax - 1]?.former ?? null })

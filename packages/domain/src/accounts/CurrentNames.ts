@@ -1,4 +1,6 @@
 /** A post stores each mention with the name that its text has. The account may since have been renamed or deleted. */
+import type * as PostText from "../formatting/PostText.ts"
+import * as TypedMentions from "../formatting/TypedMentions.ts"
 import type { AccountId } from "../ids/Ids.ts"
 import type { Mention } from "../posts/Post.ts"
 import * as TextTokens from "../text/TextTokens.ts"
@@ -16,12 +18,16 @@ export const ofMentions = (mentions: ReadonlyArray<Mention>, current: CurrentNam
  * Returns a text that reaches the same people when it is sent again. The name of a deleted account loses its `@`. `host`
  * is this server.
  */
-export const inText = (text: string, mentions: ReadonlyArray<Mention>, current: CurrentNames, host: string): string => {
+export const inText = (
+  source: PostText.Source,
+  mentions: ReadonlyArray<Mention>,
+  current: CurrentNames,
+  host: string
+): string => {
   const names = new Map(mentions.map(({ id, username }) => [username.toLowerCase(), current.get(id)]))
-  return TextTokens.parse(text).reduceRight((rest, part) => {
-    if (part.kind !== "mention" || !TextTokens.isLocal(part, host)) return rest
-    const name = names.get(part.name.toLowerCase())
-    if (name === undefined || name?.toLowerCase() === part.name.toLowerCase()) return rest
-    return rest.slice(0, part.start) + (name === null ? part.name : `@${name}`) + rest.slice(part.end)
-  }, text)
+  return TypedMentions.replaced(source, (part) => {
+    const name = TextTokens.isLocal(part, host) ? names.get(part.name.toLowerCase()) : undefined
+    if (name === undefined || name?.toLowerCase() === part.name.toLowerCase()) return undefined
+    return name === null ? part.name : `@${name}`
+  })
 }

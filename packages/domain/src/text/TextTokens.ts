@@ -125,17 +125,6 @@ export const parse = (text: string): ReadonlyArray<Part> => {
   return parts
 }
 
-/** Replaces the name in each mention. */
-export const withNames = (text: string, rename: (name: string) => string): string => {
-  let [renamed, at] = ["", 0]
-  for (const part of parse(text)) {
-    if (part.kind !== "mention") continue
-    renamed += text.slice(at, part.start + 1) + rename(part.name)
-    at = part.start + 1 + part.name.length
-  }
-  return renamed + text.slice(at)
-}
-
 const withoutSigns = (name: string): string => name.replace(/^[#\uff03]/, "").replace(/[#\uff03]$/, "")
 
 /** Normalizes the name of a hashtag, with or without its signs. */

@@ -44,7 +44,7 @@ const withNames = (rendered: RenderedPost, names: ReadonlyMap<bigint, Name | und
   let changed: Map<AccountId, Name> | undefined
   for (const { id, username } of rendered.linked) {
     const name = names.get(id)
-    // An account that has moved looks deleted in most datacenters. Its name still leads to the person, so open posts keep it.
+    // Not every datacenter knows of an old move, and the name of such a deleted account still leads to the person.
     if (name === undefined || name === username || (name === null && isVisibleToAnyone(rendered.visibility))) continue
     changed = (changed ?? new Map<AccountId, Name>()).set(id, name)
   }

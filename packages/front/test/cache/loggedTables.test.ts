@@ -1,5 +1,6 @@
 /** A long-lived cache stays wrong for days if it reads a table whose changes nothing announces. */
 import { assert, it } from "@effect/vitest"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { AppStore } from "@rookery/store/apps/AppStore"
 import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
@@ -46,6 +47,8 @@ it.live("each table that a renewed cache reads has a trigger for the change log,
       ({ compare }) => Effect.map(record(compare(1)), ({ compared }) => compared > 0)
     )
     assert.deepStrictEqual(new Set(used.map(({ name }) => name)), new Set(caches.map(({ name }) => name)))
+    // Only the name of a deleted account is looked for among the moves.
+    yield* record((yield* AccountStore).currentNames([1n]))
     yield* record((yield* AppStore).actedFor([{ app: 1n, externalId: "7" }]))
 
     const unlogged = yield* sql`

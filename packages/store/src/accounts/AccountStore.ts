@@ -210,6 +210,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       mentioned: (keys: ReadonlyArray<string>, before: ReadonlyArray<Mention>) =>
         NameSql.mentionedBy(sql, keys, before),
       currentNames: (ids: ReadonlyArray<AccountId>) => NameSql.currentNames(sql, ids),
+      nameAfterRename: (former: string) => NameSql.nameAfterRename(sql, usernameKey(former)),
       /** In lower case, also those that lead nowhere. */
       formerNames: (id: AccountId): Sql<ReadonlyArray<string>> =>
         Effect.map(

@@ -51,19 +51,57 @@ export const mentionedBy = (
   return sql<Mention>`SELECT account AS id, username FROM (${mentioned(sql, wanted, sql`${json}::text::jsonb`)}) n`
 }
 
+interface NameRow {
+  readonly id: AccountId
+  /** Null for a deleted account. Empty for a remote account whose profile has not arrived. */
+  readonly username: string | null
+}
+
+const nameOf = (id: string): string => `(
+  SELECT CASE WHEN NOT coalesce(a.gone, NOT is_remote(${id})) THEN coalesce(a.username, '') END
+  FROM (SELECT) one LEFT JOIN accounts a ON a.id = ${id})`
+
+const known = (rows: ReadonlyArray<NameRow>): CurrentNames =>
+  new Map(rows.filter(({ username }) => username !== "").map(({ id, username }) => [id, username]))
+
+/** The most moves of one person that are followed. */
+const movesMax = 100
+
+const latestNames = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<AccountId>
+): Sql<ReadonlyArray<NameRow>> => sql<NameRow>`
+  WITH RECURSIVE moved (id, account, moves) AS (
+    SELECT id, id, 0 FROM unnest(${int8s(ids)}) id
+    UNION ALL SELECT id, (SELECT successor FROM account_moves WHERE former = account), moves + 1 FROM moved
+    WHERE account IS NOT NULL AND moves < ${movesMax}
+  )
+  SELECT DISTINCT ON (id) id, username FROM (
+    SELECT id, moves, ${sql.literal(nameOf("moved.account"))} AS username FROM moved WHERE account IS NOT NULL
+  ) named ORDER BY id, username IS NULL, moves DESC`
+
+/** A move to another datacenter gives a person a new account. Returns the name of each person's newest one that exists. */
+export const namesAfterMoves = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<CurrentNames> =>
+  Effect.map(latestNames(sql, ids), known)
+
 /**
- * A person who has moved to another datacenter has the name of their new account. A remote account whose profile has not
- * arrived is left out.
+ * A deleted account has the name of the account to which its person has moved, if any. A remote account whose profile has
+ * not arrived is left out.
  */
-export const currentNames = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<CurrentNames> =>
+export const currentNames = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>) {
+  const rows = yield* sql<NameRow>`SELECT i.id, ${sql.literal(nameOf("i.id"))} AS username FROM unnest(${
+    int8s(ids)
+  }) i (id)`
+  const deleted = rows.filter(({ username }) => username === null).map(({ id }) => id)
+  const moved = deleted.length === 0 ? [] : yield* latestNames(sql, deleted)
+  return known([...rows.filter(({ username }) => username !== null), ...moved])
+})
+
+/** Returns the current name of the account that had the name with this key, even if that name leads nowhere. */
+export const nameAfterRename = (sql: SqlClient.SqlClient, key: string): Sql<string | undefined> =>
   Effect.map(
-    sql<{ id: AccountId; username: string | null }>`
-      SELECT i.id, CASE WHEN NOT a.gone THEN a.username ELSE (
-        SELECT nullif(username, '') FROM accounts
-        WHERE NOT gone AND id = (SELECT successor FROM account_moves WHERE former = i.id)
-      ) END AS username
-      FROM unnest(${int8s(ids)}) i (id)
-      LEFT JOIN LATERAL (SELECT username, gone FROM accounts WHERE id = i.id OFFSET 0) a ON true
-      WHERE NOT is_remote(i.id) OR a.gone OR a.username <> ''`,
-    (rows) => new Map(rows.map(({ id, username }) => [id, username]))
+    sql<{ username: string }>`
+      SELECT username FROM accounts WHERE NOT gone AND username <> ''
+        AND id = (SELECT account FROM former_usernames WHERE username_key = ${key} LIMIT 1)`,
+    ([row]) => row?.username
   )

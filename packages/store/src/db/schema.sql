@@ -2048,6 +2048,7 @@ CREATE INDEX posts_not_trending ON posts USING btree (id) WHERE sensitive OR del
 CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
 CREATE INDEX posts_of_group ON posts USING btree (((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;
 CREATE INDEX posts_own_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND content <> 1 AND visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL;
+CREATE INDEX posts_own_in_group ON posts USING btree (author, ((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND content <> 1 AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;
 CREATE INDEX posts_own_open ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND content <> 1 AND visibility <= 1;
 CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author);
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;

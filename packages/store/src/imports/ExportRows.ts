@@ -1,11 +1,11 @@
 /** Reads what an app's accounts have in this datacenter, in pages, for an export. */
+import * as TypedMentions from "@rookery/domain/formatting/TypedMentions"
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as Media from "@rookery/domain/media/Media"
 import * as Parts from "@rookery/domain/posts/Parts"
 import { type Post, visibilities, type Visibility } from "@rookery/domain/posts/Post"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"
@@ -143,7 +143,7 @@ const withCurrentNames = (post: Post, renamed: ReadonlyMap<AccountId, string>): 
     )
   )
   if (names.size === 0) return post
-  return { ...post, text: TextTokens.withNames(post.text, (name) => names.get(name.toLowerCase()) ?? name) }
+  return { ...post, text: TypedMentions.withNames(post, (name) => names.get(name.toLowerCase())) }
 }
 
 /** In all cells. */

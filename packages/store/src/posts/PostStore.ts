@@ -20,6 +20,7 @@ import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as TopReplies from "../replies/TopReplies.ts"
 import type { StoreError } from "../StoreError.ts"
+import { isOwnRow } from "../timelines/AuthorIndexes.ts"
 import { narrow } from "./audience/Narrowing.ts"
 import { groupOf } from "./AudienceSql.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
@@ -154,7 +155,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             } ORDER BY id DESC LIMIT ${limit}`,
           idsOf
         ),
-      /** The same for one group, which is older than its posts. `OFFSET 0` keeps Postgres to the author's index, since a group can be far larger. */
+      /** The same for one group, and an author of this datacenter. The index `posts_own_in_group` has just these rows. */
       ofAuthorInGroup: (
         author: AccountId,
         group: AccountId,
@@ -163,10 +164,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ): Sql<ReadonlyArray<PostId>> =>
         Effect.map(
           sql<{ id: PostId }>`
-            SELECT id FROM (
-              SELECT id, ${sql.literal(groupOf("p"))} AS group_id FROM posts p
-              WHERE author = ${author} AND deleted_at IS NULL AND id > ${group} AND id < ${before} ORDER BY id DESC OFFSET 0
-            ) own WHERE group_id = ${group} ORDER BY id DESC LIMIT ${limit}`,
+            SELECT id FROM posts p
+            WHERE author = ${author} AND ${sql.literal(groupOf("p"))} = ${group} AND id < ${before}
+              AND deleted_at IS NULL AND ${sql.literal(isOwnRow)} ORDER BY id DESC LIMIT ${limit}`,
           idsOf
         ),
       /** Returns the ids of deleted posts among `ids`. With it, callers can tell deleted posts from unknown ones. */

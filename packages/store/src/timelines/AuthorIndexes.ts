@@ -20,7 +20,15 @@ const byAuthor = (condition: string) => ({
   shape: `USING btree (author, id DESC) WHERE ((deleted_at IS NULL) AND ${condition})`
 })
 
+const groupInCatalog = "((parts ->> 'group'::text))::bigint"
+
 export const indexes: ReadonlyArray<IndexBuild.Definition> = [
+  {
+    name: "posts_own_in_group",
+    table: "posts",
+    shape: `USING btree (author, (${groupInCatalog}), id DESC) ` +
+      `WHERE ((deleted_at IS NULL) AND ${isOwnRow} AND (${groupInCatalog} IS NOT NULL))`
+  },
   { name: "posts_remote_not_for_followers", ...byAuthor(`${isRemoteRow} AND (NOT (${reachesFollowersInCatalog}))`) },
   {
     name: "posts_own_for_followers",

@@ -31,6 +31,7 @@ it.live(
         rows.map(({ alerts, name }) => [name, alerts.map((kind) => kindOf(kind)).toSorted((a, b) => a < b ? -1 : 1)])
       )
       const ofMember = [
+        "account.rename",
         "appeal.rejection",
         "moderation_warning",
         "owned_group.deletion",
@@ -53,7 +54,7 @@ it.live(
           "group.owner"
         ]
           .toSorted(),
-        "web {8,10}": ["admin.appeal", "admin.report", ...ofMember]
+        "web {8,10}": ["admin.appeal", "admin.report", ...ofMember].toSorted()
       })
     }).pipe(Effect.provide(makeOperatorLayer())),
   120_000

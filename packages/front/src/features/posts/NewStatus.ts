@@ -96,13 +96,14 @@ export const checkContent = Effect.fnUntraced(
     const meant = marking || isVisibleToAnyone(visibility)
       ? []
       : [...[parent, quoted].flatMap(MeantPeople.of), ...Input.asList<unknown>(input.allowed_mentions ?? [])]
-    const status = yield* MeantPeople.withCurrentNames(deps, written.text, meant)
+    const typed = yield* FormatInput.of(deps.settings, input, written.text)
+    const status = yield* MeantPeople.withCurrentNames(deps, { text: written.text, format: typed.format }, meant)
     // A longer name can make the text too long.
     if (status !== written.text) {
       yield* StatusInput.contentOf({ ...input, status }, deps.settings.postCharactersMax, true)
     }
     const text = { ...written, text: status, visibility }
-    const { parts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
+    const { parts, ...format } = status === written.text ? typed : yield* FormatInput.of(deps.settings, input, status)
     const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
     yield* MentionChecks.check(deps, { ...text, ...format })
     yield* deps.awaitMentioned(mentions, marking ? "private" : text.visibility)

@@ -380,7 +380,7 @@ export const render = (
 export const withCurrentText = ({ changedNames, linked, post }: RenderedPost, publicUrl: string): Post =>
   changedNames === undefined
     ? post
-    : { ...post, text: CurrentNames.inText(post.text, linked, changedNames, originOf(publicUrl).host) }
+    : { ...post, text: CurrentNames.inText(post, linked, changedNames, originOf(publicUrl).host) }
 
 /** Changes the number of likes without rendering the post again. */
 export const withLikes = (rendered: RenderedPost, likes: number): RenderedPost => {

@@ -28,7 +28,7 @@ const setUp = Effect.fnUntraced(function*(client: Client) {
 
 const idsOf = ({ mentions }: { mentions: Array<Someone> }) => mentions.map(({ id }) => id)
 
-it.live("the old name stays taken, leads to the account, and does not log in", () =>
+it.live("the old name stays taken, and leads to the account", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const { ann, bob, lookUp, olga, rename, sql } = yield* setUp(client)
     const accounts = yield* AccountStore
@@ -231,4 +231,38 @@ it.live("whoever takes a freed name gets nothing that was meant for its former o
       ({ length }) => length > 0
     )
     assert.deepStrictEqual(idsOf(published.status), [ann.id])
+  })))
+
+it.live("mentions inside the marks of Markdown get the current name", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { ann, bob, get, rename } = yield* setUp(client)
+    const [accounts, cat] = [yield* AccountStore, yield* client.signUp("cat")]
+    const direct = { visibility: "direct", content_type: "text/markdown" }
+    const message = yield* client.post(bob, "_@ann_ Psst", direct)
+    const later = { ...direct, scheduled_at: new Date(Date.now() + 3_600_000).toISOString() }
+    const { id } = yield* client.post(bob, "_@ann_ and _@cat_ Later", later)
+    yield* Effect.andThen(accounts.remove(BigInt(cat.id)), accounts.freeUsername("cat"))
+    yield* Effect.andThen(rename(ann, "zoe", { redirect: false }), client.signUp("cat"))
+
+    assert.strictEqual((yield* get(bob, `/api/v1/scheduled_statuses/${id}`)).params.text, "_@zoe_ and _cat_ Later")
+    assert.strictEqual((yield* get(bob, `/api/v1/statuses/${message.id}/source`)).text, "_@zoe_ Psst")
+    const answer = yield* client.post(bob, "_@ann_ More", { ...direct, in_reply_to_id: message.id })
+    assert.deepStrictEqual(idsOf(answer), [ann.id])
+  })))
+
+it.live("a former name logs in, and tells nothing without the password", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { ann, rename } = yield* setUp(client)
+    const { client_id, client_secret } = yield* client.register()
+    const logIn = (username: string, password: string) =>
+      client.call("POST", "/oauth/token", {
+        form: { grant_type: "password", client_id, client_secret, username, password }
+      })
+    for (const [former, current, redirect] of [["ann", "anna", true], ["ANNA", "zoe", false]] as const) {
+      yield* rename(ann, current, { redirect })
+      const { body } = yield* logIn(former, "correct horse")
+      assert.strictEqual((yield* client.ok("GET", Apps.mePath, { token: body.access_token })).username, current)
+    }
+    const [wrong, unknown] = [yield* logIn("ann", "wrong"), yield* logIn("nobody", "wrong")]
+    assert.deepStrictEqual([wrong.status, wrong.body], [unknown.status, unknown.body])
   })))

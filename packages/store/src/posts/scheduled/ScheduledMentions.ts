@@ -3,6 +3,7 @@
  * key `meant`, with the accounts that its names led to when it was written. Release 0.11 neither writes nor reads that key.
  */
 import * as CurrentNames from "@rookery/domain/accounts/CurrentNames"
+import * as PostText from "@rookery/domain/formatting/PostText"
 import { isVisibleToAnyone, Mention, PostDraft } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect, Schema } from "effect"
@@ -30,20 +31,28 @@ export const jsonOf = (sql: SqlClient.SqlClient, draft: PostDraft): Sql<string> 
     : Effect.succeed(JSON.stringify(encode(draft)))
 
 /** The store does not know this server's host. But a mention that the text has only with a domain has that host. */
-const hostIn = (text: string, keys: ReadonlyArray<string>): string => {
-  const parts = TextTokens.parse(text)
+const hostIn = (source: PostText.Source, keys: ReadonlyArray<string>): string => {
+  const parts = PostText.read(source).tokens
   const bare = TextTokens.allNamesAmong(parts, "")
   const others = keys.filter((key) => !bare.includes(key))
   const found = parts.find((part) => part.kind === "mention" && others.includes(part.name.toLowerCase()))
   return found?.kind === "mention" ? found.domain ?? "" : ""
 }
 
-const withNames = ({ meant, ...draft }: typeof Stored.Type, all: CurrentNames.CurrentNames): PostDraft => {
+const withNames = (
+  { meant, ...draft }: typeof Stored.Type,
+  ofAccounts: CurrentNames.CurrentNames,
+  ofPeople: CurrentNames.CurrentNames
+): PostDraft => {
   if (meant === undefined) return draft
-  const { mentions = [], text, visibility } = draft
+  const { mentions = [], visibility } = draft
   const isOpen = isVisibleToAnyone(visibility)
-  // An account that has moved looks deleted in most datacenters. Its name still leads to the person, so open posts keep it.
-  const current = isOpen ? new Map([...all].filter(([, name]) => name !== null)) : all
+  // The post follows a person who has moved since, unless it names the account that they have left behind.
+  const outdated = meant.filter(({ id, username }) => ofAccounts.get(id)?.toLowerCase() !== username)
+  // Not every datacenter knows of an old move, and the name of such a deleted account still leads to the person.
+  const current = new Map(
+    [...ofPeople].filter(([id, name]) => outdated.some((one) => one.id === id) && !(isOpen && name === null))
+  )
   const keys = mentions.flatMap((key) => {
     const person = meant.find(({ username }) => username === key)
     // A name that led to nobody must not let the person who takes it read a private post.
@@ -52,7 +61,7 @@ const withNames = ({ meant, ...draft }: typeof Stored.Type, all: CurrentNames.Cu
   })
   return {
     ...draft,
-    text: CurrentNames.inText(text, meant, current, hostIn(text, mentions)),
+    text: CurrentNames.inText(draft, meant, current, hostIn(draft, mentions)),
     mentions: [...new Set(keys)]
   }
 }
@@ -65,8 +74,8 @@ export const decoded = <Row extends { readonly draft: unknown }>(
   Effect.suspend(() => {
     const drafts = rows.map(({ draft }) => decode(draft))
     const ids = [...new Set(drafts.flatMap(({ meant = [] }) => meant.map(({ id }) => id)))]
-    const names: Sql<CurrentNames.CurrentNames> = ids.length === 0
-      ? Effect.succeed(new Map())
-      : NameSql.currentNames(sql, ids)
-    return Effect.map(names, (current) => rows.map((row, i) => ({ ...row, draft: withNames(drafts[i]!, current) })))
+    const names: Sql<readonly [CurrentNames.CurrentNames, CurrentNames.CurrentNames]> = ids.length === 0
+      ? Effect.succeed([new Map(), new Map()])
+      : Effect.all([NameSql.currentNames(sql, ids), NameSql.namesAfterMoves(sql, ids)])
+    return Effect.map(names, (both) => rows.map((row, i) => ({ ...row, draft: withNames(drafts[i]!, ...both) })))
   })

@@ -46,7 +46,7 @@ export const sanctions = {
   member: "Mitglied",
   rename: "Umbenennen",
   newUsername: "Neuer Benutzername",
-  renameHint: "Der alte Name bleibt reserviert und gilt nicht mehr für die Anmeldung. Die Person wird benachrichtigt.",
+  renameHint: "Der alte Name bleibt reserviert und gilt weiter für die Anmeldung. Die Person wird benachrichtigt.",
   redirectOldNames: "Alte Namen führen zu diesem Konto",
   setRole: "Rolle festlegen",
   rights: {

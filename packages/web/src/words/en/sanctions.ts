@@ -46,7 +46,7 @@ export const sanctions = {
   member: "Member",
   rename: "Rename",
   newUsername: "New username",
-  renameHint: "The old name stays reserved, and no longer logs in. The person will be notified.",
+  renameHint: "The old name stays reserved, and still logs in. The person will be notified.",
   redirectOldNames: "Old names lead to this account",
   setRole: "Set role",
   rights: {

@@ -47,7 +47,7 @@ export const sanctions = {
   rename: "Cambiar el nombre",
   newUsername: "Nuevo nombre de usuario",
   renameHint:
-    "El nombre anterior queda reservado y ya no sirve para iniciar sesión. La persona recibirá una notificación.",
+    "El nombre anterior queda reservado y sigue sirviendo para iniciar sesión. La persona recibirá una notificación.",
   redirectOldNames: "Los nombres anteriores llevan a esta cuenta",
   setRole: "Asignar el rol",
   rights: {

@@ -46,7 +46,7 @@ export const sanctions = {
   member: "メンバー",
   rename: "名前を変更",
   newUsername: "新しいユーザー名",
-  renameHint: "以前の名前は予約されたままになり、ログインには使えなくなります。本人には通知が届きます。",
+  renameHint: "以前の名前は予約されたままになり、ログインにも引き続き使えます。本人には通知が届きます。",
   redirectOldNames: "以前の名前からこのアカウントに転送する",
   setRole: "ロールを設定",
   rights: {

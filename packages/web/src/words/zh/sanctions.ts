@@ -46,7 +46,7 @@ export const sanctions = {
   member: "成员",
   rename: "更改用户名",
   newUsername: "新用户名",
-  renameHint: "旧用户名将继续保留，但不能再用于登录。对方会收到通知。",
+  renameHint: "旧用户名将继续保留，仍可用于登录。对方会收到通知。",
   redirectOldNames: "旧用户名指向此账号",
   setRole: "设置角色",
   rights: {

@@ -43,7 +43,7 @@ export interface Login extends Proofs.Provable {
   readonly change?: "deletion" | "link" | undefined
   /** Where the request came from. */
   readonly address: string
-  /** A username or an e-mail address. */
+  /** A username, a former one, or an e-mail address. */
   readonly name: string
   readonly password: string
   /** A code of the authenticator app or a recovery code, if the client sends it with the password. */
@@ -110,9 +110,12 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const { name, password } = login
     if (login.way === "password grant" && Requirement.providerOf(deps)) return yield* Effect.fail(noPasswordGrant)
     if (name === "" || name.length > loginMax || password.length > passwordMax) return undefined
-    const found = yield* accounts.credentials(name)
+    const named = yield* accounts.credentials(name)
+    // A renamed person may not know their new name yet. Only the right password shows that a former name is theirs.
+    const current = named !== undefined || name.includes("@") ? undefined : yield* accounts.nameAfterRename(name)
+    const found = current === undefined ? named : yield* accounts.credentials(current)
     if (deps.joining?.hasNoAccess(login.address) === true) {
-      const [row] = found === undefined ? [] : yield* accounts.byIds([found.id])
+      const [row] = named === undefined ? [] : yield* accounts.byIds([named.id])
       if (row === undefined || Roles.of(row) !== "owner") return yield* Effect.fail(noAccess)
     }
     const places = placesOf(found?.id ?? nobody, login)

@@ -2,7 +2,6 @@
 import * as CurrentNames from "@rookery/domain/accounts/CurrentNames"
 import * as PostText from "@rookery/domain/formatting/PostText"
 import type { Post } from "@rookery/domain/posts/Post"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -30,16 +29,16 @@ export const of = (item: Hydrated | undefined): ReadonlyArray<bigint> =>
  */
 export const withCurrentNames = Effect.fnUntraced(function*(
   { accounts, settings }: Pick<Deps, "accounts" | "settings">,
-  text: string,
+  source: PostText.Source,
   meant: ReadonlyArray<unknown>
 ): Effect.fn.Return<string, StoreError> {
   const host = hostOf(settings.publicUrl)
-  const names = meant.length === 0 ? [] : TextTokens.namesOf(text, host)
+  const names = meant.length === 0 ? [] : PostText.namesOf(source, host)
   const former = (names.length === 0 ? [] : yield* accounts.withoutRedirect(names)).filter(({ id }) =>
     meant.includes(id)
   )
-  if (former.length === 0) return text
-  return CurrentNames.inText(text, former, yield* accounts.currentNames(former.map(({ id }) => id)), host)
+  if (former.length === 0) return source.text
+  return CurrentNames.inText(source, former, yield* accounts.currentNames(former.map(({ id }) => id)), host)
 })
 
 /** A post stores one name for each recipient. An edit that keeps only another of their names keeps the recipient too. */
