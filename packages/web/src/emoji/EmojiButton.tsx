@@ -52,7 +52,7 @@ export const EmojiChooser = (
 
 export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null> }): ReactNode => (
   <EmojiChooser
-    label={useWords().threads.emoji.add}
+    label={useWords().threads.addEmoji}
     onChoose={(emoji) => field.current && insert(field.current, { text: emoji })}
   />
 )

@@ -11,7 +11,8 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, us
 import { createPortal } from "react-dom"
 import { Icon } from "../parts/Icon.tsx"
 import { Failed } from "../parts/States.tsx"
-import { useLocale, useWords } from "../words/Words.ts"
+import { emojiPicker } from "../words/en/emojiPicker.ts"
+import { useLocale } from "../words/Words.ts"
 import { type Emoji, type Group, groups, inTone, makeSearch, type Tone, tones } from "./Emoji.ts"
 import { EmojiGrid } from "./EmojiGrid.tsx"
 import { emojiQuery } from "./EmojiQuery.ts"
@@ -49,7 +50,7 @@ const none: ReadonlyArray<Emoji> = []
 const ToneChoice = (
   { onChange, tone }: { readonly tone: Tone; readonly onChange: (tone: Tone) => void }
 ): ReactNode => {
-  const words = useWords().threads.emoji
+  const words = useTexts("emojiPicker", emojiPicker)
   return (
     <select
       aria-label={words.tone}
@@ -100,7 +101,8 @@ interface ChoiceProps {
 }
 
 const Choice = ({ isReaction, onChoose, onClose }: ChoiceProps): ReactNode => {
-  const { code, words: { close, loading, threads: { emoji: words, reactions } } } = useLocale()
+  const { code, words: { close, loading, threads: { reactions } } } = useLocale()
+  const words = useTexts("emojiPicker", emojiPicker)
   const { data: standard = none, isError, isPending } = useQuery(emojiQuery(code))
   const custom = useCustomEmoji()
   const all = useMemo(() => [...custom, ...standard], [custom, standard])
@@ -227,7 +229,7 @@ interface EmojiPickerProps extends ChoiceProps {
  * It is a modal `<dialog>`, since nothing else can be used above the dialog for writing. It stands outside of forms.
  */
 export default function EmojiPicker({ isReaction, onChoose, onClose, trigger }: EmojiPickerProps): ReactNode {
-  const words = useWords().threads.emoji
+  const words = useTexts("emojiPicker", emojiPicker)
   const dialog = useRef<HTMLDialogElement>(null)
   useLayoutEffect(watchKeyboard, [])
   useLayoutEffect(() => {

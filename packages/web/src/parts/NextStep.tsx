@@ -5,7 +5,7 @@ import { useWords, type Words } from "../words/Words.ts"
 const steps = {
   explore: { path: "/explore", label: (words: Words) => words.explore },
   home: { path: "/", label: (words: Words) => words.toStart },
-  invite: { path: "/settings/invitations", label: (words: Words) => words.setup.firstSteps.invite },
+  invite: { path: "/settings/invitations", label: (words: Words) => words.setup.invite },
   people: { path: "/people", label: (words: Words) => words.findPeople },
   write: { path: "/write", label: (words: Words) => words.writePost }
 }

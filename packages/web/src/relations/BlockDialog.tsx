@@ -3,6 +3,8 @@ import type { ReactNode } from "react"
 import type { Account } from "../api/Api.ts"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
+import { useTexts } from "../words/Areas.ts"
+import { personDialogs } from "../words/en/personDialogs.ts"
 import { useWords } from "../words/Words.ts"
 import { useChangeRelation } from "./useRelation.ts"
 
@@ -13,6 +15,7 @@ export interface PersonDialogProps {
 
 export default function BlockDialog({ account, onClose }: PersonDialogProps): ReactNode {
   const words = useWords()
+  const texts = useTexts("personDialogs", personDialogs)
   const change = useChangeRelation(account)
   const name = nameOf(account)
   const block = (): void => {
@@ -25,7 +28,7 @@ export default function BlockDialog({ account, onClose }: PersonDialogProps): Re
   }
   return (
     <div className="dialog-body">
-      <p>{account.group ? words.relations.blockGroupHint(name) : words.relations.blockHint(name)}</p>
+      <p>{account.group ? texts.blockGroupHint(name) : texts.blockHint(name)}</p>
       <p className="form-actions">
         <button type="button" className="button button-destroy" onClick={block}>{words.relations.blockNow}</button>
         <button type="button" className="button" onClick={onClose}>{words.cancel}</button>

@@ -3,6 +3,8 @@ import type { ReactNode } from "react"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { personDialogs } from "../words/en/personDialogs.ts"
 import { useWords } from "../words/Words.ts"
 import type { PersonDialogProps } from "./BlockDialog.tsx"
 import { useSaveRelation } from "./useRelation.ts"
@@ -12,13 +14,13 @@ const durations = [0, 3_600, 86_400, 604_800, 2_592_000] as const
 
 export default function MuteDialog({ account, onClose }: PersonDialogProps): ReactNode {
   const words = useWords()
-  const texts = words.relations
+  const texts = useTexts("personDialogs", personDialogs)
   const change = useSaveRelation(account)
   const name = nameOf(account)
   const mute = async (form: FormData): Promise<void> => {
     const choice = { duration: Number(form.get("duration")), notifications: form.has("notifications") }
     await change({ muting: true, mutingNotifications: choice.notifications }, (target) => target.mute(choice))
-    say(texts.done.muted(name))
+    say(words.relations.done.muted(name))
   }
   return (
     <KeptForm name={`mute/${account.id}`} className="dialog-body" save={mute} onSaved={onClose} onCancel={onClose}>
@@ -36,7 +38,7 @@ export default function MuteDialog({ account, onClose }: PersonDialogProps): Rea
         <span>{texts.muteNotifications}</span>
         <input type="checkbox" name="notifications" defaultChecked />
       </label>
-      <Submit action={texts.muteNow} />
+      <Submit action={words.relations.muteNow} />
     </KeptForm>
   )
 }

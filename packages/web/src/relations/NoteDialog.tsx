@@ -4,6 +4,8 @@ import type { ReactNode } from "react"
 import { limitedTo } from "../LimitedTo.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { personDialogs } from "../words/en/personDialogs.ts"
 import { useWords } from "../words/Words.ts"
 import type { PersonDialogProps } from "./BlockDialog.tsx"
 import { useSaveRelation } from "./useRelation.ts"
@@ -15,6 +17,7 @@ interface NoteDialogProps extends PersonDialogProps {
 
 export default function NoteDialog({ account, note, onClose }: NoteDialogProps): ReactNode {
   const words = useWords()
+  const texts = useTexts("personDialogs", personDialogs)
   const change = useSaveRelation(account)
   const save = (form: FormData): Promise<void> => {
     const comment = String(form.get("note")).trim()
@@ -33,7 +36,7 @@ export default function NoteDialog({ account, note, onClose }: NoteDialogProps):
           dir="auto"
           ref={focusAtOnce}
         />
-        <p id="note-hint" className="field-hint">{words.relations.noteHint}</p>
+        <p id="note-hint" className="field-hint">{texts.noteHint}</p>
       </div>
       <Submit action={words.save} />
     </KeptForm>

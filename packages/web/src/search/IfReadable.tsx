@@ -2,18 +2,19 @@
 import * as UnreadDays from "@rookery/domain/search/UnreadDays"
 import type { ReactNode } from "react"
 import { Empty } from "../parts/States.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { searchTips } from "../words/en/searchTips.ts"
 import { isolated } from "../words/Grammar.ts"
-import { useWords } from "../words/Words.ts"
 
 export const IfReadable = (
   { children, query }: { readonly query: string; readonly children: ReactNode }
 ): ReactNode => {
-  const { searchTips } = useWords()
+  const texts = useTexts("searchTips", searchTips)
   const day = UnreadDays.firstIn(query)
   return day === undefined ? children : (
-    <Empty title={searchTips.unreadDay(isolated(day))}>
+    <Empty title={texts.unreadDay(isolated(day))}>
       <p>
-        {searchTips.dayForm} <code dir="ltr">2026-01-31</code>
+        {texts.dayForm} <code dir="ltr">2026-01-31</code>
       </p>
     </Empty>
   )

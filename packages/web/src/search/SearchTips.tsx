@@ -1,5 +1,7 @@
 /** Shows the operators of the search by example. `docs/api/mastodon-api.md` lists all of them. */
 import type { ReactNode } from "react"
+import { useTexts } from "../words/Areas.ts"
+import { searchTips } from "../words/en/searchTips.ts"
 import { useLocale } from "../words/Words.ts"
 
 /** Those that are the same in every language. */
@@ -12,20 +14,21 @@ const operators = [
 ] as const
 
 export const SearchTips = (): ReactNode => {
-  const { code, words: { searchTips } } = useLocale()
+  const { code } = useLocale()
+  const texts = useTexts("searchTips", searchTips)
   const examples = [
-    ["phrase", searchTips.phraseExample],
-    ["without", searchTips.withoutExample],
+    ["phrase", texts.phraseExample],
+    ["without", texts.withoutExample],
     ...operators,
     ["language", `language:${code.split("-")[0]}`]
   ] as const
   return (
     <details className="search-tips">
-      <summary>{searchTips.title}</summary>
+      <summary>{texts.title}</summary>
       <dl className="legend">
         {examples.map(([name, example]) => (
           <div key={name}>
-            <dt>{searchTips[name]}</dt>
+            <dt>{texts[name]}</dt>
             <dd>
               <code dir="auto">{example}</code>
             </dd>

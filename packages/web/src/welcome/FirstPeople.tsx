@@ -10,6 +10,8 @@ import { useMe } from "../auth/Accounts.ts"
 import { shortLength, SuggestionRow, useSuggestions } from "../graph/Suggestions.tsx"
 import { NextStep } from "../parts/NextStep.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { firstSteps } from "../words/en/firstSteps.ts"
 import { useWords } from "../words/Words.ts"
 
 const longLength = 8
@@ -44,7 +46,7 @@ const useRows = (count: number) => {
 
 const Invite = (): ReactNode => (
   <>
-    <p>{useWords().setup.firstSteps.aloneHint}</p>
+    <p>{useTexts("firstSteps", firstSteps).aloneHint}</p>
     <p className="state-actions">
       <NextStep to="invite" />
       <NextStep to="write" />
@@ -61,14 +63,15 @@ export const UnlessAlone = ({ children }: { readonly children: ReactNode }): Rea
 
 /** The list of the page that welcomes a new member, and of the page of people while there are no suggestions. */
 export const FirstPeople = (): ReactNode => {
-  const { relations, setup: { firstSteps } } = useWords()
+  const { relations } = useWords()
+  const texts = useTexts("firstSteps", firstSteps)
   const { isError, retry, rows } = useRows(longLength)
   if (rows !== undefined && rows.length > 0) {
     return <section className="who-to-follow" aria-label={relations.suggestions}>{rows}</section>
   }
   if (isError) return <Failed onRetry={retry} />
   return rows === undefined ? <Loading /> : (
-    <Empty title={firstSteps.alone}>
+    <Empty title={texts.alone}>
       <Invite />
     </Empty>
   )

@@ -10,13 +10,13 @@ export const setPostponed = (account: string, isPostponed: boolean): void =>
   isPostponed ? localStorage.setItem(postponedKey, account) : localStorage.removeItem(postponedKey)
 
 export const Postponed = (): ReactNode => {
-  const texts = useWords().setup.firstSteps
+  const texts = useWords().setup
   // Home stays in memory while the steps are open.
   const account = useSyncExternalStore(onNavigation, () => localStorage.getItem(postponedKey))
   return account === useMe()!.id && (
     <a className="line-link" href="/welcome">
       <Icon name="user" />
-      <bdi>{texts.later}</bdi>
+      <bdi>{texts.completeProfile}</bdi>
       <Icon name="caretRight" />
     </a>
   )

@@ -7,6 +7,8 @@ import { openCropEditor } from "../settings/ProfilePictures.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { firstSteps } from "../words/en/firstSteps.ts"
 import { useWords } from "../words/Words.ts"
 import { FirstPeople } from "./FirstPeople.tsx"
 
@@ -46,7 +48,7 @@ const useSaving = () => {
 
 export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
   const words = useWords()
-  const texts = words.setup.firstSteps
+  const texts = useTexts("firstSteps", firstSteps)
   const saveOwn = useSaveOwn()
   const save = async (form: FormData): Promise<void> => {
     const displayName = String(form.get("name")).trim()
@@ -73,7 +75,7 @@ export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
 
 export const PictureStep = ({ onBack, onNext, own }: StepProps): ReactNode => {
   const words = useWords()
-  const texts = words.setup.firstSteps
+  const texts = useTexts("firstSteps", firstSteps)
   const { isSaving, problem, save } = useSaving()
   return (
     <div className="first-step">
@@ -95,7 +97,7 @@ export const PictureStep = ({ onBack, onNext, own }: StepProps): ReactNode => {
 
 export const PeopleStep = ({ onBack, onNext }: StepProps): ReactNode => {
   const words = useWords()
-  const texts = words.setup.firstSteps
+  const texts = useTexts("firstSteps", firstSteps)
   return (
     <>
       <div className="first-step">

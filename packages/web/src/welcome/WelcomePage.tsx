@@ -10,14 +10,15 @@ import type { PageProps } from "../navigation/Page.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
-import { useWords } from "../words/Words.ts"
+import { useTexts } from "../words/Areas.ts"
+import { firstSteps } from "../words/en/firstSteps.ts"
 import { setPostponed } from "./Postponed.tsx"
 import { NameStep, PeopleStep, PictureStep } from "./Steps.tsx"
 
 const steps = [NameStep, PictureStep, PeopleStep]
 
 export default function WelcomePage({ query }: PageProps): ReactNode {
-  const texts = useWords().setup.firstSteps
+  const texts = useTexts("firstSteps", firstSteps)
   const { id } = useMe()!
   const ownAccount = useOwnAccount()
   const isForLater = query.has("later")

@@ -10,6 +10,8 @@ import { refusals } from "./ar/community/refusals.ts"
 import { replies } from "./ar/community/replies.ts"
 import { server } from "./ar/community/server.ts"
 import { conversations } from "./ar/conversations.ts"
+import { emojiPicker } from "./ar/emojiPicker.ts"
+import { firstSteps } from "./ar/firstSteps.ts"
 import { forYou } from "./ar/forYou.ts"
 import { insights } from "./ar/insights.ts"
 import { lists } from "./ar/lists.ts"
@@ -18,12 +20,14 @@ import { mail } from "./ar/mail.ts"
 import { moderation } from "./ar/moderation.ts"
 import { notified } from "./ar/notified.ts"
 import { operations } from "./ar/operations.ts"
+import { personDialogs } from "./ar/personDialogs.ts"
 import { preferences } from "./ar/preferences.ts"
 import { push } from "./ar/push.ts"
 import { quotes } from "./ar/quotes.ts"
 import { relations } from "./ar/relations.ts"
 import { reports } from "./ar/reports.ts"
 import { sanctions } from "./ar/sanctions.ts"
+import { searchTips } from "./ar/searchTips.ts"
 import { secondFactor } from "./ar/secondFactor.ts"
 import { setup } from "./ar/setup.ts"
 import { signUp } from "./ar/signUp.ts"
@@ -333,21 +337,6 @@ export const ar: Required<Words> = {
   nothingFound: (text) => `لا نتائج عن «${isolated(text)}»`,
   people: "الأشخاص",
   hashtags: "الوسوم",
-  searchTips: {
-    title: "نصائح للبحث",
-    phrase: "عبارة مطابقة",
-    without: "بدون كلمة",
-    from: "من شخص محدد",
-    has: "مع صور أو روابط",
-    reply: "الردود فقط",
-    language: "بلغة محددة",
-    day: "في يوم محدد",
-    date: "حسب التاريخ",
-    phraseExample: '"قطار الصباح"',
-    withoutExample: "طيور -غربان",
-    unreadDay: (day: string) => `«${day}» ليس تاريخًا واضحًا`,
-    dayForm: "اكتب السنة ثم الشهر ثم اليوم:"
-  },
 
   group: {
     title: "المجموعات",
@@ -515,6 +504,8 @@ export const ar: Required<Words> = {
     admin,
     community,
     conversations,
+    emojiPicker,
+    firstSteps,
     formatting,
     forYou,
     groups,
@@ -525,6 +516,7 @@ export const ar: Required<Words> = {
     moderation,
     notified,
     operations,
+    personDialogs,
     preferences,
     push,
     quotes,
@@ -534,6 +526,7 @@ export const ar: Required<Words> = {
     replies,
     reports,
     sanctions,
+    searchTips,
     secondFactor,
     server,
     signUp,

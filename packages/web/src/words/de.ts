@@ -13,6 +13,8 @@ import { refusals } from "./de/community/refusals.ts"
 import { replies } from "./de/community/replies.ts"
 import { server } from "./de/community/server.ts"
 import { conversations } from "./de/conversations.ts"
+import { emojiPicker } from "./de/emojiPicker.ts"
+import { firstSteps } from "./de/firstSteps.ts"
 import { forYou } from "./de/forYou.ts"
 import { insights } from "./de/insights.ts"
 import { lists } from "./de/lists.ts"
@@ -21,12 +23,14 @@ import { mail } from "./de/mail.ts"
 import { moderation } from "./de/moderation.ts"
 import { notified } from "./de/notified.ts"
 import { operations } from "./de/operations.ts"
+import { personDialogs } from "./de/personDialogs.ts"
 import { preferences } from "./de/preferences.ts"
 import { push } from "./de/push.ts"
 import { quotes } from "./de/quotes.ts"
 import { relations } from "./de/relations.ts"
 import { reports } from "./de/reports.ts"
 import { sanctions } from "./de/sanctions.ts"
+import { searchTips } from "./de/searchTips.ts"
 import { secondFactor } from "./de/secondFactor.ts"
 import { setup } from "./de/setup.ts"
 import { signUp } from "./de/signUp.ts"
@@ -231,21 +235,6 @@ export const de: Required<Words> = {
   nothingFound: (text: string) => `Nichts gefunden für „${text}“`,
   people: "Personen",
   hashtags: "Hashtags",
-  searchTips: {
-    title: "Tipps zur Suche",
-    phrase: "Genauer Wortlaut",
-    without: "Ohne ein Wort",
-    from: "Von einer Person",
-    has: "Mit Bildern oder Links",
-    reply: "Nur Antworten",
-    language: "In einer Sprache",
-    day: "An einem Tag",
-    date: "Nach Datum",
-    phraseExample: '"früher Zug"',
-    withoutExample: "Vögel -Krähen",
-    unreadDay: (day: string) => `„${day}“ ist kein eindeutiges Datum`,
-    dayForm: "Schreib Jahr, Monat und Tag:"
-  },
 
   group: {
     title: "Gruppen",
@@ -398,6 +387,8 @@ export const de: Required<Words> = {
     admin,
     community,
     conversations,
+    emojiPicker,
+    firstSteps,
     formatting,
     forYou,
     groups,
@@ -408,6 +399,7 @@ export const de: Required<Words> = {
     moderation,
     notified,
     operations,
+    personDialogs,
     preferences,
     push,
     quotes,
@@ -417,6 +409,7 @@ export const de: Required<Words> = {
     replies,
     reports,
     sanctions,
+    searchTips,
     secondFactor,
     server,
     signUp,

@@ -10,6 +10,8 @@ import { refusals } from "./en/community/refusals.ts"
 import type { replies } from "./en/community/replies.ts"
 import type { server } from "./en/community/server.ts"
 import type { conversations } from "./en/conversations.ts"
+import type { emojiPicker } from "./en/emojiPicker.ts"
+import type { firstSteps } from "./en/firstSteps.ts"
 import type { forYou } from "./en/forYou.ts"
 import type { insights } from "./en/insights.ts"
 import type { lists } from "./en/lists.ts"
@@ -18,12 +20,14 @@ import type { mail } from "./en/mail.ts"
 import type { moderation } from "./en/moderation.ts"
 import type { notified } from "./en/notified.ts"
 import type { operations } from "./en/operations.ts"
+import type { personDialogs } from "./en/personDialogs.ts"
 import type { preferences } from "./en/preferences.ts"
 import type { push } from "./en/push.ts"
 import type { quotes } from "./en/quotes.ts"
 import { relations } from "./en/relations.ts"
 import type { reports } from "./en/reports.ts"
 import type { sanctions } from "./en/sanctions.ts"
+import type { searchTips } from "./en/searchTips.ts"
 import type { secondFactor } from "./en/secondFactor.ts"
 import { setup } from "./en/setup.ts"
 import type { signUp } from "./en/signUp.ts"
@@ -223,21 +227,6 @@ export const en = {
   nothingFound: (text: string) => `No results for “${text}”`,
   people: "People",
   hashtags: "Hashtags",
-  searchTips: {
-    title: "Search tips",
-    phrase: "Exact phrase",
-    without: "Exclude a word",
-    from: "From one person",
-    has: "With pictures or links",
-    reply: "Only replies",
-    language: "In one language",
-    day: "On one day",
-    date: "By date",
-    phraseExample: '"early train"',
-    withoutExample: "birds -crows",
-    unreadDay: (day: string) => `“${day}” isn’t a clear date`,
-    dayForm: "Write the year, month and day:"
-  },
 
   group: {
     title: "Groups",
@@ -389,6 +378,8 @@ export type AreaTexts = WordsOf<{
   admin: typeof admin
   community: typeof community
   conversations: typeof conversations
+  emojiPicker: typeof emojiPicker
+  firstSteps: typeof firstSteps
   formatting: typeof formatting
   forYou: typeof forYou
   groups: typeof groups
@@ -399,6 +390,7 @@ export type AreaTexts = WordsOf<{
   moderation: typeof moderation
   notified: typeof notified
   operations: typeof operations
+  personDialogs: typeof personDialogs
   preferences: typeof preferences
   push: typeof push
   quotes: typeof quotes
@@ -408,6 +400,7 @@ export type AreaTexts = WordsOf<{
   replies: typeof replies
   reports: typeof reports
   sanctions: typeof sanctions
+  searchTips: typeof searchTips
   secondFactor: typeof secondFactor
   server: typeof server
   signUp: typeof signUp

@@ -15,6 +15,8 @@ import { refusals } from "./es/community/refusals.ts"
 import { replies } from "./es/community/replies.ts"
 import { server } from "./es/community/server.ts"
 import { conversations } from "./es/conversations.ts"
+import { emojiPicker } from "./es/emojiPicker.ts"
+import { firstSteps } from "./es/firstSteps.ts"
 import { forYou } from "./es/forYou.ts"
 import { insights } from "./es/insights.ts"
 import { lists } from "./es/lists.ts"
@@ -23,12 +25,14 @@ import { mail } from "./es/mail.ts"
 import { moderation } from "./es/moderation.ts"
 import { notified } from "./es/notified.ts"
 import { operations } from "./es/operations.ts"
+import { personDialogs } from "./es/personDialogs.ts"
 import { preferences } from "./es/preferences.ts"
 import { push } from "./es/push.ts"
 import { quotes } from "./es/quotes.ts"
 import { relations } from "./es/relations.ts"
 import { reports } from "./es/reports.ts"
 import { sanctions } from "./es/sanctions.ts"
+import { searchTips } from "./es/searchTips.ts"
 import { secondFactor } from "./es/secondFactor.ts"
 import { setup } from "./es/setup.ts"
 import { signUp } from "./es/signUp.ts"
@@ -231,21 +235,6 @@ export const es: Required<Words> = {
   nothingFound: (text: string) => `No hay resultados para «${text}»`,
   people: "Personas",
   hashtags: "Hashtags",
-  searchTips: {
-    title: "Consejos de búsqueda",
-    phrase: "Frase exacta",
-    without: "Sin una palabra",
-    from: "De una persona",
-    has: "Con imágenes o enlaces",
-    reply: "Solo respuestas",
-    language: "En un idioma",
-    day: "En un día",
-    date: "Por fecha",
-    phraseExample: '"primer tren"',
-    withoutExample: "aves -cuervos",
-    unreadDay: (day: string) => `«${day}» no es una fecha clara`,
-    dayForm: "Escribe el año, el mes y el día:"
-  },
 
   group: {
     title: "Grupos",
@@ -397,6 +386,8 @@ export const es: Required<Words> = {
     admin,
     community,
     conversations,
+    emojiPicker,
+    firstSteps,
     formatting,
     forYou,
     groups,
@@ -407,6 +398,7 @@ export const es: Required<Words> = {
     moderation,
     notified,
     operations,
+    personDialogs,
     preferences,
     push,
     quotes,
@@ -416,6 +408,7 @@ export const es: Required<Words> = {
     replies,
     reports,
     sanctions,
+    searchTips,
     secondFactor,
     server,
     signUp,

@@ -12,6 +12,8 @@ import { refusals } from "./ja/community/refusals.ts"
 import { replies } from "./ja/community/replies.ts"
 import { server } from "./ja/community/server.ts"
 import { conversations } from "./ja/conversations.ts"
+import { emojiPicker } from "./ja/emojiPicker.ts"
+import { firstSteps } from "./ja/firstSteps.ts"
 import { forYou } from "./ja/forYou.ts"
 import { insights } from "./ja/insights.ts"
 import { lists } from "./ja/lists.ts"
@@ -20,12 +22,14 @@ import { mail } from "./ja/mail.ts"
 import { moderation } from "./ja/moderation.ts"
 import { notified } from "./ja/notified.ts"
 import { operations } from "./ja/operations.ts"
+import { personDialogs } from "./ja/personDialogs.ts"
 import { preferences } from "./ja/preferences.ts"
 import { push } from "./ja/push.ts"
 import { quotes } from "./ja/quotes.ts"
 import { relations } from "./ja/relations.ts"
 import { reports } from "./ja/reports.ts"
 import { sanctions } from "./ja/sanctions.ts"
+import { searchTips } from "./ja/searchTips.ts"
 import { secondFactor } from "./ja/secondFactor.ts"
 import { setup } from "./ja/setup.ts"
 import { signUp } from "./ja/signUp.ts"
@@ -224,21 +228,6 @@ export const ja: Required<Words> = {
   nothingFound: (text) => `「${text}」は見つかりませんでした`,
   people: "ユーザー",
   hashtags: "ハッシュタグ",
-  searchTips: {
-    title: "検索のヒント",
-    phrase: "完全に一致",
-    without: "単語を除く",
-    from: "投稿者を指定",
-    has: "画像やリンクを含む",
-    reply: "返信のみ",
-    language: "言語を指定",
-    day: "特定の日",
-    date: "日付を指定",
-    phraseExample: '"始発の電車"',
-    withoutExample: "鳥 -カラス",
-    unreadDay: (day: string) => `「${day}」は日付として読み取れません`,
-    dayForm: "年、月、日の順に入力してください："
-  },
 
   group: {
     title: "グループ",
@@ -388,6 +377,8 @@ export const ja: Required<Words> = {
     admin,
     community,
     conversations,
+    emojiPicker,
+    firstSteps,
     formatting,
     forYou,
     groups,
@@ -398,6 +389,7 @@ export const ja: Required<Words> = {
     moderation,
     notified,
     operations,
+    personDialogs,
     preferences,
     push,
     quotes,
@@ -407,6 +399,7 @@ export const ja: Required<Words> = {
     replies,
     reports,
     sanctions,
+    searchTips,
     secondFactor,
     server,
     signUp,

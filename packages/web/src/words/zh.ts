@@ -12,6 +12,8 @@ import { refusals } from "./zh/community/refusals.ts"
 import { replies } from "./zh/community/replies.ts"
 import { server } from "./zh/community/server.ts"
 import { conversations } from "./zh/conversations.ts"
+import { emojiPicker } from "./zh/emojiPicker.ts"
+import { firstSteps } from "./zh/firstSteps.ts"
 import { forYou } from "./zh/forYou.ts"
 import { insights } from "./zh/insights.ts"
 import { lists } from "./zh/lists.ts"
@@ -20,12 +22,14 @@ import { mail } from "./zh/mail.ts"
 import { moderation } from "./zh/moderation.ts"
 import { notified } from "./zh/notified.ts"
 import { operations } from "./zh/operations.ts"
+import { personDialogs } from "./zh/personDialogs.ts"
 import { preferences } from "./zh/preferences.ts"
 import { push } from "./zh/push.ts"
 import { quotes } from "./zh/quotes.ts"
 import { relations } from "./zh/relations.ts"
 import { reports } from "./zh/reports.ts"
 import { sanctions } from "./zh/sanctions.ts"
+import { searchTips } from "./zh/searchTips.ts"
 import { secondFactor } from "./zh/secondFactor.ts"
 import { setup } from "./zh/setup.ts"
 import { signUp } from "./zh/signUp.ts"
@@ -224,21 +228,6 @@ export const zh: Required<Words> = {
   nothingFound: (text) => `没有找到与“${text}”相关的结果`,
   people: "用户",
   hashtags: "话题",
-  searchTips: {
-    title: "搜索技巧",
-    phrase: "完整词句",
-    without: "排除某个词",
-    from: "来自某个人",
-    has: "带图片或链接",
-    reply: "仅回复",
-    language: "指定语言",
-    day: "某一天",
-    date: "指定日期",
-    phraseExample: '"早班火车"',
-    withoutExample: "鸟 -乌鸦",
-    unreadDay: (day: string) => `无法识别日期“${day}”`,
-    dayForm: "请按年、月、日的顺序输入："
-  },
 
   group: {
     title: "群组",
@@ -386,6 +375,8 @@ export const zh: Required<Words> = {
     admin,
     community,
     conversations,
+    emojiPicker,
+    firstSteps,
     formatting,
     forYou,
     groups,
@@ -396,6 +387,7 @@ export const zh: Required<Words> = {
     moderation,
     notified,
     operations,
+    personDialogs,
     preferences,
     push,
     quotes,
@@ -405,6 +397,7 @@ export const zh: Required<Words> = {
     replies,
     reports,
     sanctions,
+    searchTips,
     secondFactor,
     server,
     signUp,

@@ -19,6 +19,7 @@ import type { PersonDialogProps } from "../../relations/BlockDialog.tsx"
 import { useChangeRelation } from "../../relations/useRelation.ts"
 import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
+import { personDialogs } from "../../words/en/personDialogs.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
 import { RuleChoices } from "./RuleChoices.tsx"
@@ -53,19 +54,19 @@ const PostChoice = (
 /** What follows a report: ways to be left alone at once. */
 const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
   const words = useWords()
-  const texts = words.relations
+  const texts = useTexts("personDialogs", personDialogs)
   const more = useTexts("reports", reports)
   const change = useChangeRelation(account)
   const name = nameOf(account)
   const mute = (): void => {
-    change({ muting: true }, (target) => target.mute(), () => say(texts.done.muted(name)))
+    change({ muting: true }, (target) => target.mute(), () => say(words.relations.done.muted(name)))
     onClose()
   }
   const block = (): void => {
     change(
       { blocking: true, following: false, followedBy: false },
       (target) => target.block(),
-      () => say(texts.done.blocked(name))
+      () => say(words.relations.done.blocked(name))
     )
     onClose()
   }
@@ -77,8 +78,8 @@ const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
       <p>{more.willHear} {texts.reportAfter(name)}</p>
       <p className="form-actions">
         <button ref={focusAtOnce} type="button" className="button button-main" onClick={onClose}>{words.close}</button>
-        <button type="button" className="button" onClick={mute}>{texts.muteNow}</button>
-        <button type="button" className="button button-danger" onClick={block}>{texts.blockNow}</button>
+        <button type="button" className="button" onClick={mute}>{words.relations.muteNow}</button>
+        <button type="button" className="button button-danger" onClick={block}>{words.relations.blockNow}</button>
       </p>
     </div>
   )
@@ -86,7 +87,7 @@ const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
 
 export default function ReportDialog({ account, onClose, post: first }: ReportDialogProps): ReactNode {
   const words = useWords()
-  const texts = words.relations
+  const texts = useTexts("personDialogs", personDialogs)
   const api = useApi()
   const [wantedStep, setStep] = useState<"why" | "posts" | "comment" | "sent">("why")
   const [category, setCategory] = useState<Reason>()

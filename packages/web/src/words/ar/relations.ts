@@ -9,7 +9,6 @@ const others = counted("ar", {
   many: "# شخصًا آخر",
   other: "# شخص آخر"
 })
-const days = counted("ar", { many: "# يومًا", other: "# يوم" })
 
 export const relations: Words["relations"] = {
   // الاقتراحات
@@ -84,34 +83,10 @@ export const relations: Words["relations"] = {
   addAccount: "إضافة حساب",
   logOutOf: (name) => `تسجيل خروج ${isolated(`@${name}`)}`,
 
-  // Dialogs
-  muteHint: (name) => `لن تظهر لك منشورات ${isolated(name)}. لن يُرسل أي إعلام بذلك.`,
-  muteFor: "ما المدة؟",
-  muteTimes: { 0: "إلى أن ألغيه", 3600: "ساعة واحدة", 86400: "يوم واحد", 604800: "أسبوع واحد", 2592000: days(30) },
-  muteNotifications: "إخفاء الإشعارات أيضًا",
+  // Dialogs have more texts in personDialogs.ts.
   muteNow: "كتم",
-  blockHint: (name) =>
-    `لن يعود بإمكان ${isolated(name)} متابعتك أو مراسلتك، ولا قراءة منشوراتك بعد تسجيل الدخول. ولن يرى أي منكما الآخر.`,
-  blockGroupHint: (name) =>
-    `ستنتهي عضويتك في ${isolated(name)} إن وُجدت. لن تظهر لك منشورات المجموعة، ولن تصلك دعواتها.`,
   blockNow: "حظر",
   noteAbout: (name) => `ملاحظة عن ${isolated(name)}`,
-  noteHint: "لا يراها أحد غيرك.",
   myNote: "ملاحظتي",
-  muted: "مكتوم",
-
-  reportWhy: "ما المشكلة؟",
-  reportReasons: { spam: "محتوى مزعج", legal: "محتوى مخالف للقانون", other: "شيء آخر" },
-  reportReasonHints: {
-    spam: "إعلانات أو حسابات مزيفة أو ردود متكررة",
-    legal: "ما يبدو لك مخالفًا للقانون",
-    other: "إهانات أو تهديدات أو أي شيء ينبغي أن يراه المشرفون"
-  },
-  reportPosts: "أي المنشورات تُظهر ذلك؟",
-  reportPostsHint: "يمكنك اختيار أي عدد منها، أو عدم اختيار أي منها.",
-  reportComment: "ما الذي ينبغي أن يعرفه المشرفون؟",
-  reportSend: "إرسال البلاغ",
-  reportNext: "التالي",
-  reportSent: "شكرًا لك. سينظر أحد المشرفين في البلاغ.",
-  reportAfter: (name) => `إلى ذلك الحين، يمكنك كتم أو حظر ${isolated(name)}.`
+  muted: "مكتوم"
 }

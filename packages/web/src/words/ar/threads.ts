@@ -15,37 +15,10 @@ export const threads: Words["threads"] = {
   scheduledGone: "نُشر المنشور المجدول أو حُذف في هذه الأثناء. تعديلاتك ما زالت هنا، ويمكن إرسالها كمنشور جديد.",
   postedEarlier: "تبيّن أن نسختك السابقة قد نُشرت. تعديلاتك ما زالت هنا: انشرها أيضًا أو أزلها.",
   postBy: (name: string) => `منشور ${isolated(name)}`,
+  addEmoji: "إضافة رمز تعبيري",
   react: "تفاعل",
   reactions: "التفاعلات",
   noLikes: "لا إعجابات بعد",
   noReposts: "لا إعادات نشر بعد",
-  hiddenPeople: "هؤلاء الأشخاص غير ظاهرين لك",
-  emoji: {
-    add: "إضافة رمز تعبيري",
-    title: "الرموز التعبيرية",
-    search: "ابحث بالإنجليزية",
-    nothing: "لم يُعثر على رمز تعبيري",
-    recent: "المستخدمة مؤخرًا",
-    groupsTitle: "الفئات",
-    tone: "لون البشرة",
-    tones: {
-      none: "افتراضي",
-      light: "فاتح",
-      mediumLight: "فاتح متوسط",
-      medium: "متوسط",
-      mediumDark: "داكن متوسط",
-      dark: "داكن"
-    },
-    groups: {
-      smileys: "الوجوه",
-      people: "الأشخاص",
-      nature: "الحيوانات والطبيعة",
-      food: "الطعام والشراب",
-      places: "السفر والأماكن",
-      activities: "الأنشطة",
-      objects: "الأشياء",
-      symbols: "الرموز",
-      flags: "الأعلام"
-    }
-  }
+  hiddenPeople: "هؤلاء الأشخاص غير ظاهرين لك"
 }

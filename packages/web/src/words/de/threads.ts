@@ -19,37 +19,10 @@ export const threads: Words["threads"] = {
   postedEarlier:
     "Deine frühere Fassung wurde doch veröffentlicht. Deine Änderungen sind noch hier: Poste sie zusätzlich oder entferne sie.",
   postBy: (name: string) => `Beitrag von ${name}`,
+  addEmoji: "Emoji einfügen",
   react: "Reagieren",
   reactions: "Reaktionen",
   noLikes: "Das gefällt noch niemandem",
   noReposts: "Noch nicht geteilt",
-  hiddenPeople: "Diese Personen sind für dich nicht sichtbar",
-  emoji: {
-    add: "Emoji einfügen",
-    title: "Emoji",
-    search: "Emoji suchen",
-    nothing: "Kein Emoji gefunden",
-    recent: "Zuletzt verwendet",
-    groupsTitle: "Kategorien",
-    tone: "Hautfarbe",
-    tones: {
-      none: "Standard",
-      light: "Hell",
-      mediumLight: "Mittelhell",
-      medium: "Mittel",
-      mediumDark: "Mitteldunkel",
-      dark: "Dunkel"
-    },
-    groups: {
-      smileys: "Smileys",
-      people: "Menschen",
-      nature: "Tiere und Natur",
-      food: "Essen und Trinken",
-      places: "Reisen und Orte",
-      activities: "Aktivitäten",
-      objects: "Gegenstände",
-      symbols: "Symbole",
-      flags: "Flaggen"
-    }
-  }
+  hiddenPeople: "Diese Personen sind für dich nicht sichtbar"
 }

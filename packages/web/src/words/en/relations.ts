@@ -69,34 +69,10 @@ export const relations = {
   addAccount: "Add an account",
   logOutOf: (name: string) => `Log out @${name}`,
 
-  // Dialogs
-  muteHint: (name: string) => `You won’t see posts from ${name}. They won’t be notified.`,
-  muteFor: "Duration",
-  muteTimes: { 0: "Until I unmute them", 3600: "1 hour", 86400: "1 day", 604800: "1 week", 2592000: "30 days" },
-  muteNotifications: "Also hide notifications",
+  // Dialogs have more texts in personDialogs.ts.
   muteNow: "Mute",
-  blockHint: (name: string) =>
-    `${name} won’t be able to follow you, message you or read your posts while logged in. You won’t see each other.`,
-  blockGroupHint: (name: string) =>
-    `You’ll leave ${name} if you’re a member. You won’t see its posts, and it can’t invite you.`,
   blockNow: "Block",
   noteAbout: (name: string) => `Note about ${name}`,
-  noteHint: "Only you can see it.",
   myNote: "My note",
-  muted: "Muted",
-
-  reportWhy: "What’s the problem?",
-  reportReasons: { spam: "It’s spam", legal: "It’s illegal", other: "Something else" },
-  reportReasonHints: {
-    spam: "Advertising, fake accounts or repeated replies",
-    legal: "You believe it breaks the law",
-    other: "Insults, threats, or anything else moderators should see"
-  },
-  reportPosts: "Which posts show the problem?",
-  reportPostsHint: "Choose as many as you like, or none.",
-  reportComment: "What should moderators know?",
-  reportSend: "Send report",
-  reportNext: "Next",
-  reportSent: "Thank you. A moderator will review your report.",
-  reportAfter: (name: string) => `In the meantime, you can mute or block ${name}.`
+  muted: "Muted"
 }

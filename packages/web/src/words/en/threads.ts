@@ -18,37 +18,10 @@ export const threads = {
   postedEarlier:
     "Your earlier version was published after all. Your changes are still here: post them as well, or remove them.",
   postBy: (name: string) => `Post by ${name}`,
+  addEmoji: "Add an emoji",
   react: "React",
   reactions: "Reactions",
   noLikes: "No likes yet",
   noReposts: "No reposts yet",
-  hiddenPeople: "These people aren’t visible to you",
-  emoji: {
-    add: "Add an emoji",
-    title: "Emoji",
-    search: "Search emoji",
-    nothing: "No emoji found",
-    recent: "Recently used",
-    groupsTitle: "Categories",
-    tone: "Skin tone",
-    tones: {
-      none: "Default",
-      light: "Light",
-      mediumLight: "Medium-light",
-      medium: "Medium",
-      mediumDark: "Medium-dark",
-      dark: "Dark"
-    },
-    groups: {
-      smileys: "Smileys",
-      people: "People",
-      nature: "Animals and nature",
-      food: "Food and drink",
-      places: "Travel and places",
-      activities: "Activities",
-      objects: "Objects",
-      symbols: "Symbols",
-      flags: "Flags"
-    }
-  }
+  hiddenPeople: "These people aren’t visible to you"
 }

@@ -1,23 +1,7 @@
-/** Texts about setting up a server, and a new member's first steps. */
+/** Texts about the staff, and links for new members. */
 export const setup = {
-  firstSteps: {
-    title: "Te damos la bienvenida",
-    later: "Añade tu nombre y una foto",
-    skip: "Omitir",
-    step: (number: number, count: number) => `Paso ${number} de ${count}`,
-    next: "Siguiente",
-    done: "Listo",
-    name: "¿Cómo quieres que te llamen?",
-    nameHint: (username: string) =>
-      `Tu nombre aparece junto a tu nombre de usuario ${username}. Puedes cambiarlo en los ajustes.`,
-    picture: "Añade una imagen",
-    pictureHint: "Así te reconocerán más fácilmente. Sirve cualquier imagen.",
-    people: "Sigue a algunas personas",
-    peopleHint: "Lo que publiquen aparecerá en tu cronología.",
-    alone: "Todavía no hay nadie más",
-    aloneHint: "Invita a tus amistades y escribe la primera publicación.",
-    invite: "Invita a gente"
-  },
+  completeProfile: "Añade tu nombre y una foto",
+  invite: "Invita a gente",
   membersOnly: "Este servidor es solo para miembros",
   administration: "Administración",
   notForRole: "Tu rol no permite ver esta página",

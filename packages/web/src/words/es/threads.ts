@@ -18,37 +18,10 @@ export const threads: Words["threads"] = {
     "La publicación programada ya se publicó o se eliminó. Tus cambios siguen aquí y puedes enviarlos como una publicación nueva.",
   postedEarlier: "Tu versión anterior sí se publicó. Tus cambios siguen aquí: publícalos también o quítalos.",
   postBy: (name: string) => `Publicación de ${name}`,
+  addEmoji: "Añadir un emoji",
   react: "Reaccionar",
   reactions: "Reacciones",
   noLikes: "Aún no le gusta a nadie",
   noReposts: "Aún no se ha republicado",
-  hiddenPeople: "No puedes ver a estas personas",
-  emoji: {
-    add: "Añadir un emoji",
-    title: "Emojis",
-    search: "Buscar emojis",
-    nothing: "No se encontró ningún emoji",
-    recent: "Recientes",
-    groupsTitle: "Categorías",
-    tone: "Tono de piel",
-    tones: {
-      none: "Predeterminado",
-      light: "Claro",
-      mediumLight: "Claro medio",
-      medium: "Medio",
-      mediumDark: "Oscuro medio",
-      dark: "Oscuro"
-    },
-    groups: {
-      smileys: "Caras",
-      people: "Personas",
-      nature: "Animales y naturaleza",
-      food: "Comida y bebida",
-      places: "Viajes y lugares",
-      activities: "Actividades",
-      objects: "Objetos",
-      symbols: "Símbolos",
-      flags: "Banderas"
-    }
-  }
+  hiddenPeople: "No puedes ver a estas personas"
 }

@@ -1,22 +1,7 @@
-/** Texts about setting up a server, and a new member's first steps. */
+/** Texts about the staff, and links for new members. */
 export const setup = {
-  firstSteps: {
-    title: "ようこそ",
-    later: "名前と画像を追加",
-    skip: "スキップ",
-    step: (number: number, count: number) => `ステップ ${number} / ${count}`,
-    next: "次へ",
-    done: "完了",
-    name: "なんとお呼びしましょうか？",
-    nameHint: (username: string) => `名前はユーザー名 ${username} の横に表示されます。設定でいつでも変更できます。`,
-    picture: "画像を追加しましょう",
-    pictureHint: "画像があると見つけてもらいやすくなります。どんな画像でもかまいません。",
-    people: "だれかをフォローしましょう",
-    peopleHint: "フォローした人の投稿がタイムラインに表示されます。",
-    alone: "まだほかの人はいません",
-    aloneHint: "友だちを招待して、最初の投稿をしてみましょう。",
-    invite: "メンバーを招待"
-  },
+  completeProfile: "名前と画像を追加",
+  invite: "メンバーを招待",
   membersOnly: "このサーバーはメンバー限定です",
   administration: "管理",
   notForRole: "あなたの役割ではこのページを表示できません",

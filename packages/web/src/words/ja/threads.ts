@@ -17,37 +17,10 @@ export const threads: Words["threads"] = {
   postedEarlier:
     "変更前の内容はすでに投稿されていました。変更後の内容はここに残っています。追加で投稿するか、削除してください。",
   postBy: (name: string) => `${name}さんの投稿`,
+  addEmoji: "絵文字を追加",
   react: "リアクションする",
   reactions: "リアクション",
   noLikes: "いいねはまだありません",
   noReposts: "リポストはまだありません",
-  hiddenPeople: "これらのユーザーは表示できません",
-  emoji: {
-    add: "絵文字を追加",
-    title: "絵文字",
-    search: "絵文字を検索",
-    nothing: "絵文字が見つかりません",
-    recent: "最近使った絵文字",
-    groupsTitle: "カテゴリー",
-    tone: "肌の色",
-    tones: {
-      none: "標準",
-      light: "薄い",
-      mediumLight: "やや薄い",
-      medium: "中間",
-      mediumDark: "やや濃い",
-      dark: "濃い"
-    },
-    groups: {
-      smileys: "顔",
-      people: "人",
-      nature: "動物と自然",
-      food: "食べ物と飲み物",
-      places: "旅行と場所",
-      activities: "アクティビティ",
-      objects: "もの",
-      symbols: "記号",
-      flags: "旗"
-    }
-  }
+  hiddenPeople: "これらのユーザーは表示できません"
 }
