@@ -21,7 +21,6 @@ const exceptions = {
   "conversations/MessageForm.tsx": draft,
   "groups/manage/DeleteDialog.tsx": "asks for the name as a confirmation",
   "media/PictureDetails.tsx": draft,
-  "moderation/reports/KeywordSection.tsx": "is not converted yet",
   "polls/PollFields.tsx": draft,
   "polls/PollView.tsx": "is a vote, which stays on the screen if it fails",
   "search/GroupSearch.tsx": search,

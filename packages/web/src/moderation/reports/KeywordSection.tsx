@@ -2,13 +2,14 @@
 import { keywordMax } from "@rookery/domain/filters/Filters"
 import { actions } from "@rookery/domain/moderation/Keywords"
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode, SubmitEvent } from "react"
+import type { ReactNode } from "react"
 import { Split } from "../../admin/Panel.tsx"
 import { useAdmin } from "../../api/Admin.ts"
 import { isOwner } from "../../auth/Roles.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useOptions } from "../../settings/useOptions.ts"
 import { useOwnAccount } from "../../settings/useOwnAccount.ts"
+import { KeptForm, Submit } from "../../unsent/KeptForm.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
@@ -18,14 +19,11 @@ const Retention = (): ReactNode => {
   const words = useWords()
   const texts = useTexts("reports", reports)
   const { query, save } = useOptions()
-  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    void save({ report_evidence_days: Number(new FormData(event.currentTarget).get("days")) })
-  }
+  const submit = (form: FormData): Promise<boolean> => save({ report_evidence_days: Number(form.get("days")) })
   return (
     <Loaded query={query}>
       {({ reportEvidenceDays }) => (
-        <form className="setting" onSubmit={submit}>
+        <KeptForm name="options/evidence" className="setting" save={submit}>
           <div className="field">
             <label htmlFor="evidence-days">{texts.evidenceDays}</label>
             <input
@@ -38,8 +36,8 @@ const Retention = (): ReactNode => {
               defaultValue={reportEvidenceDays}
             />
           </div>
-          <button className="button">{words.save}</button>
-        </form>
+          <Submit action={words.save} className="button" />
+        </KeptForm>
       )}
     </Loaded>
   )
@@ -50,24 +48,18 @@ export default function KeywordSection(): ReactNode {
   const change = useChange()
   const query = useQuery(keywordsQuery(useAdmin()))
   const own = useOwnAccount().data
-  const add = (event: SubmitEvent<HTMLFormElement>): void => {
-    event.preventDefault()
-    const form = event.currentTarget
-    const data = new FormData(form)
-    void change("POST", "keywords", {
+  const add = (data: FormData): Promise<boolean> =>
+    change("POST", "keywords", {
       keyword: data.get("keyword"),
       wholeWord: data.has("whole"),
       action: data.get("action")
     })
-      .then((isDone) => isDone && form.reset())
-  }
   return (
     <Split
       title={texts.addKeyword}
       form={
         <>
-          {" "}
-          <form className="setting" onSubmit={add}>
+          <KeptForm name="keywords" className="setting" clears save={add}>
             <p className="quiet">{texts.keywordsAbout}</p>
             <div className="field">
               <label htmlFor="new-keyword">{texts.keyword}</label>
@@ -97,8 +89,8 @@ export default function KeywordSection(): ReactNode {
                 </label>
               ))}
             </fieldset>
-            <button className="button button-main">{texts.addKeyword}</button>
-          </form>
+            <Submit action={texts.addKeyword} />
+          </KeptForm>
           {isOwner(own) && <Retention />}
         </>
       }
