@@ -91,7 +91,10 @@ export const useSendMessage = (
   /** Moves the first message back into the input line, if that is empty. Returns whether it was. */
   const pause = ([first, ...rest]: ReadonlyArray<Draft>, forgetsAttempt: boolean): boolean => {
     let isReturned = false
-    update((draft) => (isReturned = draft.text === "" && draft.pictures.length === 0) ? first! : draft)
+    update((draft) => {
+      isReturned = draft.text === "" && draft.pictures.length === 0
+      return isReturned ? first! : draft
+    })
     const left = isReturned ? rest : [first!, ...rest]
     update(same, {
       waiting: left.length === 0 ? undefined : left,
