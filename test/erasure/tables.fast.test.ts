@@ -37,6 +37,7 @@ const special = {
   accounts: { no: 9000, role: "'moderator'", remote: "false", gone: "false" },
   account_roles: { role: "'moderator'" },
   markers: { timeline: 0 },
+  scheduled_posts: { review: "'approved'" },
   write_keys: { key: "'x:1:sample'" }
 }
 

@@ -54,6 +54,6 @@ it.live("the staff sees what waits, a warning shows its posts, and only Markdown
       assert.match((yield* client.call("PATCH", `/api/${path}`, { token: mona.token, json })).body.error, /signs/)
 
       yield* (yield* StaffStore).setRole(BigInt(mona.id), "moderator")
-      assert.hasAllKeys(yield* overview, ["reports", "applications", "appeals"])
+      assert.hasAllKeys(yield* overview, ["reports", "applications", "appeals", "held_posts"])
     }))
   ))
