@@ -1,6 +1,8 @@
 /** Finding accounts, and suspending them as a batch. */
 import { assert, it } from "@effect/vitest"
+import { floorAt } from "@rookery/domain/ids/Snowflake"
 import { sweep } from "@rookery/store/db/Sweep"
+import * as AccountSearch from "@rookery/store/moderation/batches/AccountSearch"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -217,5 +219,17 @@ it.live("selects new accounts however they got in, and keeps who was rejected fo
       yield* sql`UPDATE account_batches SET created_at = now() - interval '91 days'`
       yield* sweep({ notificationDays: 30 })
       assert.isEmpty(yield* sql`SELECT FROM rejected_applicants`)
+    })
+  ))
+
+it.live("a remote account without a sign-up counts as admitted, once its sign-up cannot be late", () =>
+  withFront(() =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [recent, created, signedUp] = [1, 10, 20].map((minutes) => floorAt(Date.now() - minutes * 60_000))
+      yield* sql`INSERT INTO sign_ups (account, approved, confirmed, username) VALUES (${signedUp}, true, true, 'bob')`
+      yield* sql`CREATE OR REPLACE FUNCTION is_remote(id bigint) RETURNS boolean LANGUAGE sql IMMUTABLE AS 'SELECT true'`
+      const standings = yield* AccountSearch.make(sql).standings([recent, created, signedUp])
+      assert.deepStrictEqual(standings.map(({ isAdmitted }) => isAdmitted), [false, true, false])
     })
   ))

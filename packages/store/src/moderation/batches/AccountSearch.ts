@@ -124,6 +124,8 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: Filter): ReadonlyArray<S
   ...given(filter.batch, (id) => sql`a.id = ANY(ARRAY(SELECT unnest(accounts) FROM account_batches WHERE id = ${id}))`)
 ]
 
+const createdAt = `to_timestamp(((who >> 22) + ${Snowflake.epochMillis}) / 1000.0)`
+
 const establishedAge = "now() - interval '72 hours'"
 
 /**
@@ -131,18 +133,20 @@ const establishedAge = "now() - interval '72 hours'"
  * be approved by mistake. Vouching is an approval without a mail. An applicant does not become established by waiting.
  */
 const isEstablished = `NOT ${hasRow("sign_ups", "account = who AND NOT approved")}
-  AND (to_timestamp(((who >> 22) + ${Snowflake.epochMillis}) / 1000.0) <= ${establishedAge}
+  AND (${createdAt} <= ${establishedAge}
     OR ${hasRow("sign_ups", `account = who AND created_at <= ${establishedAge}`)}
     OR ${hasRow("sign_up_decisions", "account = who AND approved AND NOT mail")}
     OR ${hasRow("account_roles", "account = who")})`
 
 /**
- * Any member can make a group's join link, so a sign-up with `group_only` was not invited. A local account without a
- * sign-up was created by the operator, an import or an app. The sign-up of a remote account may only be late.
+ * Any member can make a group's join link, so a sign-up with `group_only` was not invited. An account without a
+ * sign-up was created by the operator, an import or an app. But the sign-up of a new remote account may still be on its way.
  */
 const isAdmitted = `${hasRow("sign_ups", "account = who AND (vouched OR invited_by IS NOT NULL AND NOT group_only)")}
   OR ${hasRow("sign_up_decisions", "account = who AND approved")}
-  OR NOT is_remote(who) AND NOT ${hasRow("sign_ups", "account = who")}`
+  OR NOT ${
+    hasRow("sign_ups", "account = who")
+  } AND (NOT is_remote(who) OR ${createdAt} <= now() - interval '5 minutes')`
 
 export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
   /** Newest first. */
