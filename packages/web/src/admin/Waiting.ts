@@ -1,5 +1,5 @@
 /** What waits for the staff. */
-import { useQuery, type UseQueryResult } from "@tanstack/react-query"
+import { type QueryClient, useQuery, type UseQueryResult } from "@tanstack/react-query"
 import { useAdmin } from "../api/Admin.ts"
 import type { Entity } from "../api/Api.ts"
 import { useLocale } from "../words/Words.ts"
@@ -7,6 +7,24 @@ import { useLocale } from "../words/Words.ts"
 export type FailingJob = NonNullable<Waiting["failingJobs"]>[number]
 
 export type Waiting = Entity<"Overview">
+
+/**
+ * The lists do not poll, since the log records each reading of a private group's report. So the open section reloads its
+ * lists when its own count changes, and the other sections do when they are next opened.
+ */
+export const reloadQueues = (client: QueryClient, before: Waiting, after: Waiting): void => {
+  const old = countsOf(before)
+  const changed = Object.entries(countsOf(after)).filter(([section, count]) => count !== old[section])
+  if (changed.length === 0) return
+  const open = location.pathname.split("/").slice(1, 3).join("/")
+  // The overview stands for all sections.
+  const isShown = open === "admin" || changed.some(([section]) => open === `admin/${section}`)
+  void client.invalidateQueries({
+    queryKey: ["admin"],
+    predicate: ({ state: { data } }) => data instanceof Object && "pages" in data,
+    refetchType: isShown ? "active" : "none"
+  })
+}
 
 /** A new report arrives as a notification. Polling finds the rest, and the work of other moderators. */
 export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
@@ -17,12 +35,7 @@ export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
     queryFn: async ({ client, queryKey }) => {
       const before = client.getQueryData<Waiting>(queryKey)
       const { data } = await call("GET", "overview", { language })
-      // The lists do not poll, since the log records each reading of a private group's report.
-      for (const list of ["reports", "appeals"] as const) {
-        if (before !== undefined && before[list] !== data[list]) {
-          void client.invalidateQueries({ queryKey: ["admin", list] })
-        }
-      }
+      if (before !== undefined) reloadQueues(client, before, data)
       return data
     },
     enabled,
