@@ -6,6 +6,7 @@
 import * as Secrets from "@rookery/front/features/auth/Secrets"
 import * as MediaLinks from "@rookery/front/features/membersOnly/MediaLinks"
 import * as Jobs from "@rookery/observe/Jobs"
+import * as Copy from "@rookery/store/backup/Copy"
 import * as Seal from "@rookery/store/cluster/SplitSeal"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Clock, Effect, FiberSet } from "effect"
@@ -22,7 +23,16 @@ const ageMillisMax = 600_000
 /** One for each datacenter, if all have started apart. */
 const keysMax = 64
 
-/** The keys are those of media links. A front makes one at its first start, so the backup has a key that all datacenters know. */
+/**
+ * The keys are those of media links. A front makes one at its first start, so the backup has a key that all datacenters know.
+ * A staging copy has the keys of its original. So it adds the name of its own media store, and neither can seal the other.
+ */
+const keysOf = (store: InstanceStore["Service"], copyPlace: string | undefined) =>
+  Effect.map(
+    MediaLinks.secretsOf(store),
+    (keys): ReadonlyArray<string> => copyPlace === undefined ? keys : keys.map((key) => `${key} ${copyPlace}`)
+  )
+
 const sign = (key: string, text: string): string =>
   createHmac("sha256", key).update(`split notice ${text}`).digest("base64url")
 
@@ -40,19 +50,20 @@ const deliver = (front: string, notice: string): Effect.Effect<void> =>
 
 /**
  * Sends notices until the scope closes. They also go to the site's public address: without its `cell.env`, a restored server
- * may listen only on loopback, behind its proxy.
+ * may listen only on loopback, behind its proxy. A staging copy leaves that address out, since it may be the original's.
  */
 export const send = Effect.fnUntraced(
   function*(topology: Topology.Linked & Pick<Topology.Topology, "fronts">, publicUrl: string) {
-    const store = yield* InstanceStore
+    const [store, copyPlace] = [yield* InstanceStore, yield* Copy.mediaPlace]
+    const publicUrls = copyPlace === undefined ? [publicUrl] : []
     const round = Effect.gen(function*() {
       const { own, splits = [] } = topology.datacenters
       const silent = splits.filter(({ from }) => from !== own && Topology.isDown(topology, from, ["runners"]))
       if (silent.length === 0) return
-      const [keys, now] = [yield* MediaLinks.secretsOf(store), yield* Clock.currentTimeMillis]
+      const [keys, now] = [yield* keysOf(store, copyPlace), yield* Clock.currentTimeMillis]
       const deliveries = silent.flatMap(({ from, to }) => {
         const notice = noticeOf(keys, Topology.nameOf(topology, from), Topology.nameOf(topology, to), now)
-        return [...new Set([...topology.fronts[from]!, publicUrl])].map((front) => deliver(front, notice))
+        return [...new Set([...topology.fronts[from]!, ...publicUrls])].map((front) => deliver(front, notice))
       })
       yield* Effect.all(deliveries, { concurrency: "unbounded", discard: true })
     })
@@ -62,7 +73,7 @@ export const send = Effect.fnUntraced(
 
 /** Reads notices beside the routes, so that no limit or option keeps them out. A forged notice costs no query. */
 export const listen = Effect.fnUntraced(function*(server: Server) {
-  const keys = yield* MediaLinks.secretsOf(yield* InstanceStore)
+  const keys = yield* keysOf(yield* InstanceStore, yield* Copy.mediaPlace)
   const run = yield* FiberSet.makeRuntime<SqlClient.SqlClient>()
   const onRequest = ({ headers }: IncomingMessage): void => {
     const notice = headers[header]
