@@ -1,9 +1,7 @@
 /** The state of a database between its restore and the end of its rejoin. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { numberOf } from "@rookery/domain/notifications/Notification"
-import { mustRejoin, mustRejoinSetting } from "@rookery/store/backup/Restored"
+import { holdPostsDueBy, mustRejoin, mustRejoinSetting } from "@rookery/store/backup/Restored"
 import { int2s, int8s } from "@rookery/store/db/Statement"
-import * as FailedPosts from "@rookery/store/posts/FailedPosts"
 import { Clock, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { Refused } from "../Refused.ts"
@@ -68,20 +66,6 @@ export const skipUsedIds = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<b
     })
     ON CONFLICT (machine) DO UPDATE SET high_water = greatest(l.high_water, excluded.high_water)`
 
-/**
- * Holds back scheduled posts that were due before the loss. They were published already, and may have been deleted. A
- * held post may have been approved, so its author must send it to the moderators again too.
- */
-export const holdScheduledPosts = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<bigint>) => {
-  const wasDue = sql`scheduled_at <= ${new Date(Math.max(0, ...newestIds.map(Snowflake.millisOf)))}`
-  return Effect.andThen(
-    sql`
-      WITH released AS (
-        UPDATE scheduled_posts SET review = NULL, attempt_at = scheduled_at WHERE review = 'pending' AND ${wasDue}
-        RETURNING id, account
-      )
-      DELETE FROM notifications n USING released r
-      WHERE n.account = r.account AND n.kind = ${numberOf("review.pending")}::smallint AND n.object = -r.id`,
-    FailedPosts.fail(sql, wasDue, "restored")
-  )
-}
+/** Holds back the posts that were due before the loss. */
+export const holdScheduledPosts = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<bigint>) =>
+  holdPostsDueBy(sql, sql`${new Date(Math.max(0, ...newestIds.map(Snowflake.millisOf)))}`)

@@ -3,10 +3,12 @@
  * that was lost.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type Statement } from "effect/sql"
 import * as SplitSettings from "../cluster/SplitSettings.ts"
 import * as Moments from "../db/Moments.ts"
+import type { Sql } from "../db/Statement.ts"
 import * as FailedPosts from "../posts/FailedPosts.ts"
 
 /**
@@ -42,10 +44,25 @@ export const siteBackup = Effect.gen(function*() {
   return row?.value
 })
 
-/** Overdue scheduled posts were published or cancelled in the lost time, so their authors must decide again. */
+/**
+ * Posts that were due in the lost time may have been published or deleted since, so their authors must decide again. That
+ * includes held posts, which leave the moderators' queue.
+ */
+export const holdPostsDueBy = (sql: SqlClient.SqlClient, time: Statement.Fragment): Sql<void> =>
+  Effect.andThen(
+    sql`
+      WITH released AS (
+        UPDATE scheduled_posts SET review = NULL, attempt_at = scheduled_at
+        WHERE review = 'pending' AND scheduled_at <= ${time} RETURNING id, account
+      )
+      DELETE FROM notifications n USING released r
+      WHERE n.account = r.account AND n.kind = ${numberOf("review.pending")}::smallint AND n.object = -r.id`,
+    FailedPosts.fail(sql, sql`scheduled_at <= ${time}`, "restored")
+  )
+
 export const holdOverduePosts = Effect.flatMap(
   SqlClient.SqlClient,
-  (sql) => FailedPosts.fail(sql, sql`scheduled_at <= clock_timestamp()`, "restored")
+  (sql) => holdPostsDueBy(sql, sql`clock_timestamp()`)
 )
 
 /** Run it while no server uses the database. Safe to repeat. */

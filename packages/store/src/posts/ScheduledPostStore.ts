@@ -189,7 +189,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
     })
 
   /** Apps show a hold as an error, so people send the post again, and not every app repeats the key. */
-  const sameHeld = ({ account, draft, time }: NewScheduledPost) => {
+  const sameHeld = ({ account, time }: NewScheduledPost, draft: PostDraft) => {
     const sameTime = time === undefined ? sql`scheduled_at <= now()` : sql`scheduled_at = ${new Date(time.scheduledAt)}`
     return Effect.map(
       where(account, sql`review = 'pending' AND ${sameTime}`),
@@ -201,14 +201,17 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
     sql.withTransaction(Effect.gen(function*() {
       const refusal = yield* refusalOf(post.account, post.time, 0n)
       const [known] = yield* where(post.account, sql`request_key = ${storable(post.requestKey)} FOR UPDATE OF s`)
+      const draft = yield* ScheduledMentions.asStored(sql, post.draft)
       // Other content or another time under the key of a held post is its correction, with a new place in the queue.
       const now = yield* Clock.currentTimeMillis
       const isMoved = known?.review === "pending" &&
         (post.time === undefined ? known.scheduledAt > now : known.scheduledAt !== post.time.scheduledAt)
-      const isCorrected = isMoved || ((known?.review === "pending" || known?.review === "rejected") &&
-        !isSameDraft(known.draft, post.draft))
+      // A failed post waits for nobody, so its repeat must enter the queue anew.
+      const isRetried = known?.failure !== undefined && post.heldFor !== undefined
+      const isCorrected = isMoved || isRetried ||
+        ((known?.review === "pending" || known?.review === "rejected") && !isSameDraft(known.draft, draft))
       if (known !== undefined && !isCorrected) return known
-      const [same] = post.heldFor === undefined ? [] : yield* sameHeld(post)
+      const [same] = post.heldFor === undefined ? [] : yield* sameHeld(post, draft)
       return same ?? refusal ?? (yield* insert(post, known))
     }))
 

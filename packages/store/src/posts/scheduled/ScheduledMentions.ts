@@ -79,3 +79,10 @@ export const decoded = <Row extends { readonly draft: unknown }>(
       : Effect.all([NameSql.currentNames(sql, ids), NameSql.namesAfterMoves(sql, ids)])
     return Effect.map(names, (both) => rows.map((row, i) => ({ ...row, draft: withNames(drafts[i]!, ...both) })))
   })
+
+/** Returns the draft as it would be read if it were stored now. Only in this form can it be compared with a stored draft. */
+export const asStored = (sql: SqlClient.SqlClient, draft: PostDraft): Sql<PostDraft> =>
+  jsonOf(sql, draft).pipe(
+    Effect.flatMap((json) => decoded(sql, [{ draft: JSON.parse(json) as unknown }])),
+    Effect.map(([row]) => row!.draft)
+  )

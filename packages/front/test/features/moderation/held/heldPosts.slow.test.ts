@@ -1,12 +1,16 @@
 /** Tests the keyword rules that refuse a post, or hold it for a moderator. */
 import { assert, it } from "@effect/vitest"
 import { heldPerAccountMax } from "@rookery/domain/moderation/Keywords"
+import { holdOverduePosts } from "@rookery/store/backup/Restored"
 import { sweepMedia } from "@rookery/store/media/MediaSweep"
+import * as FailedPosts from "@rookery/store/posts/FailedPosts"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { drain } from "../../../fixtures/Background.ts"
 import { type Datacenter, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, type Someone, withFront } from "../../../fixtures/FrontFixture.ts"
 import { added, fetched } from "../../../fixtures/Pictures.ts"
+import * as Staff from "../../../fixtures/Staff.ts"
 
 const queue = "x/admin/held_posts"
 const tomorrow = new Date(Date.now() + 86_400_000).toISOString()
@@ -258,6 +262,46 @@ test("a correction under the same key takes the place of a held post", function*
   assert.deepStrictEqual([yield* mona.waiting, yield* ann.told, (yield* ann.posts).length], [[], [], 1])
 })
 
+test("a repeat is no new post, although it has a former name", function*({ ann, bob, client, mona, sql }) {
+  yield* mona.addRules
+  const { token } = yield* Staff.member(client, sql, "olga", "owner")
+  yield* client.ok("POST", `/api/x/admin/accounts/${bob.id}/rename`, { token, json: { username: "robert" } })
+  const json = { status: "@bob casino" }
+  for (const key of ["key", undefined]) assert.strictEqual(yield* ann.writes(json, key), held)
+  const waiting = yield* mona.waiting
+  assert.lengthOf(waiting, 1)
+  yield* mona.ok(`POST ${queue}/${waiting[0].id}/reject`)
+  assert.deepStrictEqual([yield* ann.writes(json, "key"), yield* mona.count], [refused, 0])
+})
+
+test("a restore takes held posts out of the queue, until their authors repeat them", function*({ ann, mona }) {
+  yield* mona.addRules
+  assert.strictEqual(yield* ann.writes({ status: "casino" }, "key"), held)
+  yield* holdOverduePosts
+  const [own] = yield* ann.unpublished
+  assert.deepStrictEqual([yield* mona.count, yield* ann.told, own.failure?.code], [0, [], "restored"])
+  assert.deepStrictEqual([yield* ann.writes({ status: "casino" }, "key"), yield* mona.count], [held, 1])
+})
+
+test("the repeat of an approved post that has failed waits for a moderator again", function*({ ann, mona, sql }) {
+  yield* mona.addRules
+  assert.strictEqual(yield* ann.writes({ status: "casino", scheduled_at: tomorrow }, "key"), held)
+  yield* mona.ok(`POST ${queue}/${(yield* mona.waiting)[0].id}/approve`)
+  yield* FailedPosts.fail(sql, sql`true`, "account_locked")
+  assert.deepStrictEqual([yield* ann.writes({ status: "casino" }, "key"), yield* mona.count], [held, 1])
+  assert.deepStrictEqual((yield* ann.unpublished).map(({ review }) => review), ["pending"])
+})
+
+test("erasing an account removes its held post", function*({ ann, bob, client, mona, sql }) {
+  yield* mona.addRules
+  for (const author of [ann, bob]) assert.strictEqual(yield* author.writes({ status: "casino" }), held)
+  const olga = yield* Staff.member(client, sql, "olga", "owner")
+  assert.strictEqual(yield* olga.act(ann, "action", { type: "suspend" }), 200)
+  yield* client.ok("DELETE", `/api/v1/admin/accounts/${ann.id}`, { token: olga.token })
+  yield* drain(sql, "account_removals")
+  assert.deepStrictEqual(yield* sql`SELECT account::text FROM scheduled_posts`, [{ account: bob.id }])
+})
+
 test("an account has few held posts, and they leave the queue while it is suspended", function*({ ann, mona }) {
   yield* mona.addRules
   const all = Array.from({ length: heldPerAccountMax + 2 }, (_, i) => ann.writes({ status: `casino ${i}` }))
@@ -274,6 +318,9 @@ test("an account has few held posts, and they leave the queue while it is suspen
 test("rules only flag while a datacenter runs 0.11", function*({ mona, sql }) {
   yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (5, 'old', false, '{5}')`
   yield* sql`INSERT INTO datacenter_levels VALUES (5, 7)`
+  // The front may have read the levels just before.
+  const probe = mona.tries("POST x/admin/keywords", { keyword: "probe", action: "hold" })
+  yield* eventually(probe, (answer) => answer === "503 upgrading")
   for (const action of ["hold", "refuse"]) {
     assert.strictEqual(yield* mona.tries("POST x/admin/keywords", { keyword: "casino", action }), "503 upgrading")
   }

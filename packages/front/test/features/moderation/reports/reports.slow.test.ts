@@ -238,7 +238,8 @@ it.live("keyword rules flag a post once for each keyword, but no direct ones, an
       for (const keyword of ["CASINO", " \u200b", "x".repeat(513)]) {
         assert.strictEqual(yield* moderator.status("POST", "x/admin/keywords", { keyword }), 422)
       }
-      for (let i = 0; i <= flaggedPerAccountMax; i++) yield* client.post(bob, `casino ${i}`)
+      const ofBob = yield* client.post(bob, "casino")
+      for (let i = 0; i < flaggedPerAccountMax; i++) yield* client.post(bob, `casino ${i}`)
       yield* client.post(ann, "casinos")
       yield* client.post(ann, "@bob casino", { visibility: "direct" })
       const [one, two] = [yield* client.post(ann, "the CASÍNO!"), yield* client.post(ann, "harmless")]
@@ -271,6 +272,13 @@ it.live("keyword rules flag a post once for each keyword, but no direct ones, an
         ["<p>the CASÍNO!</p>", []]
       )
       assert.deepStrictEqual(yield* moderator.get("x/admin/reports/count"), { count: flaggedPerAccountMax + 3 })
+      // Bob has reached the limit for one account, which does not stop the report of an edit.
+      yield* as(client, bob).ok("PUT", `v1/statuses/${ofBob.id}`, { status: "casino pills" })
+      const [ofEdit] = yield* eventually(
+        moderator.get(`v1/admin/reports?target_account_id=${bob.id}`),
+        (list) => list.length === flaggedPerAccountMax + 1
+      )
+      assert.deepStrictEqual([ofEdit.status_ids, ofEdit.comment.includes('"pills"')], [[ofBob.id], true])
       for (const { id } of [rule, second]) yield* moderator.ok("DELETE", `x/admin/keywords/${id}`)
       assert.isEmpty(yield* moderator.get("x/admin/keywords"))
     })
