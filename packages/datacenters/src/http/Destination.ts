@@ -153,9 +153,7 @@ export const ofLogin = (deps: NameDeps, login: unknown): Effect.Effect<Destinati
   Effect.gen(function*() {
     const name = typeof login === "string" ? login.replaceAll("\0", "").trim() : ""
     if (name === "" || name.length > loginMax) return undefined
-    const named = yield* deps.accounts.byUsername(name)
-    const current = named !== undefined || name.includes("@") ? undefined : yield* deps.accounts.nameAfterRename(name)
-    const row = current === undefined ? named : yield* deps.accounts.byUsername(current)
+    const row = yield* deps.accounts.byUsername((yield* deps.accounts.currentLogin(name)).login)
     if (row !== undefined) return onlyRemote(deps.topology, Datacenters.ownerOf(deps.topology.datacenters, row.id))
     if (!name.includes("@")) return yield* ofNewName(deps, name)
     const own = yield* deps.accounts.credentials(name)

@@ -24,9 +24,10 @@ const candidates = (accounts: AccountStore["Service"], topology: Topology.Linked
 export const pass = (
   accounts: AccountStore["Service"],
   topology: Topology.Linked,
-  { kind, language, login }: NewMail
+  { kind, language, login: typed }: NewMail
 ): Effect.Effect<void, DatacenterUnreachable | StoreError> =>
   Effect.gen(function*() {
+    const { login } = yield* accounts.currentLogin(typed)
     const among = yield* candidates(accounts, topology, login)
     const gathered = yield* askAll(topology, IdentityRequests.accountMail, { kind, language, login }, { among })
     yield* find(gathered, ({ known }) => known)
@@ -39,7 +40,7 @@ export const serve = (
 ) =>
   answer(topology, IdentityRequests.accountMail, (mail) =>
     Effect.gen(function*() {
-      const found = yield* accounts.credentials(mail.login)
+      const found = yield* accounts.credentials((yield* accounts.currentLogin(mail.login)).login)
       if (found === undefined) return { known: false }
       // Queue by username. By address, two datacenters with different spellings of it could pass the mail back and
       // forth.

@@ -100,7 +100,7 @@ export const endPastSuspensions = Effect.fnUntraced(function*(sql: SqlClient.Sql
  * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its
  * account is open, or if the other datacenter has finished it. 0.11 does not say so, and there a suspended account counts
  * as filled. A move away must run again, since local followers are back with the former account. Returns the usernames of
- * the moves away.
+ * the moves away. A move without a username is the note of a third datacenter, which 0.11 passes on after a rollback.
  */
 export const moves = (
   sql: SqlClient.SqlClient,
@@ -119,6 +119,7 @@ export const moves = (
       })
         AS i (former, successor, username)
       JOIN accounts a ON a.id IN (i.former, i.successor) AND NOT a.remote
+      WHERE i.username <> ''
       ON CONFLICT (former) DO UPDATE SET finished = excluded.finished WHERE NOT m.finished RETURNING former, username
     )
     SELECT username FROM stored WHERE NOT is_remote(former)`

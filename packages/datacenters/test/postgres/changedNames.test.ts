@@ -10,6 +10,7 @@ import * as Destination from "../../src/http/Destination.ts"
 import * as References from "../../src/moves/References.ts"
 import type { MoveContext } from "../../src/moves/Step.ts"
 import * as ApplyAccounts from "../../src/postgres/ApplyAccounts.ts"
+import * as AdoptAccounts from "../../src/rejoin/AdoptAccounts.ts"
 import { datacenter, idOf, topology } from "./GossipFixture.ts"
 
 const [north, south, west] = [0, 1, 2]
@@ -51,7 +52,9 @@ it.live("posts of a third datacenter follow a person who moves, and deletes thei
       yield* name(first, "ann")
       const toAnn = yield* schedule("ann")
       yield* Effect.all([name(first, "ann_north"), move(first, second), move(first, second)])
-      assert.deepStrictEqual(yield* read(toAnn), ["@ann Psst", "ann"], "before the new profile arrives")
+      assert.deepStrictEqual(yield* read(toAnn), ["@ann_north Psst", "ann_north"], "before the new profile arrives")
+      yield* Effect.andThen(name(second, "ann"), sql`UPDATE accounts SET disabled_at = now() WHERE id = ${second}`)
+      assert.deepStrictEqual(yield* read(toAnn), ["@ann_north Psst", "ann_north"], "while the new account is filled")
       yield* name(second, "ann")
       assert.deepStrictEqual(yield* read(toAnn), ["@ann Psst", "ann"])
       assert.deepStrictEqual(yield* read(yield* schedule("ann_north")), ["@ann_north Psst", "ann_north"])
@@ -73,4 +76,14 @@ it.live("a log-in with a former name goes to the datacenter of its account", () 
       yield* name(id, "zoe")
       yield* sql`INSERT INTO former_usernames (account, username, username_key, redirects) VALUES (${id}, 'ann', 'ann', false)`
       assert.strictEqual(yield* Destination.ofLogin({ accounts, topology: context, admit: Effect.void }, "Ann"), south)
+    }))))
+
+it.live("a rejoin ignores what a third datacenter has noted of a move", () =>
+  Effect.flatMap(datacenter(west), ({ run }) =>
+    run(Effect.gen(function*() {
+      const { context, sql } = yield* setUp
+      const [former, successor] = [idOf(west) as AccountId, idOf(south) as AccountId]
+      yield* AdoptAccounts.ensure(sql, context, [former])
+      const adopt = (username: string) => AdoptAccounts.moves(sql, [{ former, successor, username }])
+      assert.deepStrictEqual([yield* adopt(""), yield* adopt("ann")], [[], [{ username: "ann" }]])
     }))))

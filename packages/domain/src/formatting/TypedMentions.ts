@@ -21,12 +21,16 @@ export const replaced = (source: PostText.Source, replace: (mention: Token) => s
   const { text } = source
   const { tokens, words } = PostText.read(source)
   const [typed, read] = [signsIn(text), signsIn(words)]
-  return tokens.reduceRight((rest, token) => {
+  let [result, at, sign] = ["", 0, 0]
+  for (const token of tokens) {
     const replacement = token.kind === "mention" ? replace(token) : undefined
-    if (replacement === undefined) return rest
-    const start = typed[read.indexOf(token.start)]!
-    return rest.slice(0, start) + replacement + rest.slice(endOf(text, start, token.end - token.start))
-  }, text)
+    if (replacement === undefined) continue
+    sign = read.indexOf(token.start, sign)
+    const start = typed[sign]!
+    result += text.slice(at, start) + replacement
+    at = endOf(text, start, token.end - token.start)
+  }
+  return result + text.slice(at)
 }
 
 /** Replaces the name in each mention for which `rename` returns one, whatever its domain. */

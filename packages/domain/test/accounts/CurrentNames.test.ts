@@ -22,3 +22,10 @@ it("a plain text has no marks", () => {
   const text = "_@ada_ `@ada` ＠cat"
   assert.strictEqual(CurrentNames.inText({ text }, mentions, current, "here.example"), "_@ada_ `@zoe` cat")
 })
+
+it("a text of many mentions takes linear time, since an import replaces them before it checks the length", () => {
+  const started = performance.now()
+  const text = CurrentNames.inText({ text: "@ada ".repeat(120_000) }, mentions, current, "here.example")
+  assert.isBelow(performance.now() - started, 2_000)
+  assert.isTrue(text === "@zoe ".repeat(120_000))
+})

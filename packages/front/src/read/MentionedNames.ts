@@ -5,6 +5,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { isVisibleToAnyone } from "@rookery/domain/posts/Post"
 import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { FoundName } from "@rookery/store/accounts/NameSql"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
@@ -16,23 +17,28 @@ import type { FrontSettings } from "../Settings.ts"
 /** Null for a deleted account. */
 type Name = string | null
 
-export type Cache = LoadingCache.LoadingCache<bigint, Name>
+export type Cache = LoadingCache.LoadingCache<bigint, FoundName>
 
 /** The estimated memory of an entry, in bytes. */
-const entryBytes = 150
-/** The size of the cache relative to that of accounts, whose entries are about ten times as large. */
+const entryBytes = 220
+/** The size of the cache relative to that of accounts, whose entries are about seven times as large. */
 const cacheShare = 1 / 8
 
 export const makeCache = (store: AccountStore["Service"], limits: FrontSettings["limits"]): Effect.Effect<Cache> =>
-  LoadingCache.make<bigint, Name>({
+  LoadingCache.make<bigint, FoundName>({
     bytesMax: limits.accountCacheBytes * cacheShare,
     sizeOf: () => entryBytes,
     millis: limits.accountMillis,
-    renewed: { name: "mentioned names", isSame: (cached, loaded) => Effect.succeed(cached === loaded) },
+    // A change of the account to which a person has moved does not invalidate the entry of their former account.
+    renewed: { name: "mentioned names", covers: ({ isMoved }) => !isMoved },
     missingMillis: () => limits.missingMillis,
     batchMax: 500,
     loadsMax: 2,
-    load: (ids) => store.currentNames(ids.map((id) => AccountId.make(id)))
+    load: (ids) =>
+      Effect.map(
+        store.findNames(ids.map((id) => AccountId.make(id))),
+        (found) => new Map(found.map((one) => [one.id, one]))
+      )
   })
 
 interface Item {
@@ -65,7 +71,7 @@ export const applyTo = <A extends Item | undefined>(
   return Effect.matchEffect(cache.all(ids), {
     onFailure: (error: StoreError) => Effect.as(Effect.logDebug("loading the names of mentions failed", error), items),
     onSuccess: (found) => {
-      const names = new Map(ids.map((id, i) => [id, found[i]]))
+      const names = new Map(ids.map((id, i) => [id, found[i]?.username]))
       const update = <B extends Item>(item: B): B => {
         const inner = item.inner && update(item.inner)
         const rendered = withNames(item.rendered, names, addresses)

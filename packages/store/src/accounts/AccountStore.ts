@@ -210,7 +210,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       mentioned: (keys: ReadonlyArray<string>, before: ReadonlyArray<Mention>) =>
         NameSql.mentionedBy(sql, keys, before),
       currentNames: (ids: ReadonlyArray<AccountId>) => NameSql.currentNames(sql, ids),
-      nameAfterRename: (former: string) => NameSql.nameAfterRename(sql, usernameKey(former)),
+      findNames: (ids: ReadonlyArray<AccountId>) => NameSql.findNames(sql, ids),
+      currentLogin: (typed: string) => NameSql.currentLogin(sql, typed, usernameKey(typed)),
       /** In lower case, also those that lead nowhere. */
       formerNames: (id: AccountId): Sql<ReadonlyArray<string>> =>
         Effect.map(

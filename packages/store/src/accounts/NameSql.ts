@@ -77,31 +77,56 @@ const latestNames = (
     WHERE account IS NOT NULL AND moves < ${movesMax}
   )
   SELECT DISTINCT ON (id) id, username FROM (
-    SELECT id, moves, ${sql.literal(nameOf("moved.account"))} AS username FROM moved WHERE account IS NOT NULL
-  ) named ORDER BY id, username IS NULL, moves DESC`
+    SELECT id, moves, ${sql.literal(nameOf("moved.account"))} AS username,
+      (SELECT disabled_at IS NULL FROM accounts WHERE accounts.id = moved.account) IS TRUE AS active
+    FROM moved WHERE account IS NOT NULL
+  ) named ORDER BY id, username IS NULL, active DESC, moves DESC`
 
-/** A move to another datacenter gives a person a new account. Returns the name of each person's newest one that exists. */
+/**
+ * A move to another datacenter gives a person a new account. Returns the name of each person's newest one that exists.
+ * Active accounts come first, since a new account is disabled during the move, and mentions do not reach it.
+ */
 export const namesAfterMoves = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<CurrentNames> =>
   Effect.map(latestNames(sql, ids), known)
+
+export interface FoundName extends NameRow {
+  /** Whether the name belongs to another account, to which the person has moved. */
+  readonly isMoved: boolean
+}
 
 /**
  * A deleted account has the name of the account to which its person has moved, if any. A remote account whose profile has
  * not arrived is left out.
  */
-export const currentNames = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>) {
+export const findNames = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>) {
   const rows = yield* sql<NameRow>`SELECT i.id, ${sql.literal(nameOf("i.id"))} AS username FROM unnest(${
     int8s(ids)
   }) i (id)`
   const deleted = rows.filter(({ username }) => username === null).map(({ id }) => id)
   const moved = deleted.length === 0 ? [] : yield* latestNames(sql, deleted)
-  return known([...rows.filter(({ username }) => username !== null), ...moved])
+  const found: ReadonlyArray<FoundName> = [
+    ...rows.filter(({ username }) => username !== null).map(({ id, username }) => ({ id, username, isMoved: false })),
+    ...moved.map(({ id, username }) => ({ id, username, isMoved: username !== null }))
+  ]
+  return found.filter(({ username }) => username !== "")
 })
 
-/** Returns the current name of the account that had the name with this key, even if that name leads nowhere. */
-export const nameAfterRename = (sql: SqlClient.SqlClient, key: string): Sql<string | undefined> =>
+export const currentNames = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<CurrentNames> =>
+  Effect.map(findNames(sql, ids), known)
+
+export interface CurrentLogin {
+  /** The account's current username if a former one was typed, and otherwise what was typed. */
+  readonly login: string
+  /** Whether a former name without a redirect was typed. Strangers must not learn whose name that was. */
+  readonly isHidden: boolean
+}
+
+/** Resolves the username or e-mail address that somebody typed, with its `key`. A renamed person may not know their new name. */
+export const currentLogin = (sql: SqlClient.SqlClient, typed: string, key: string): Sql<CurrentLogin> =>
   Effect.map(
-    sql<{ username: string }>`
-      SELECT username FROM accounts WHERE NOT gone AND username <> ''
-        AND id = (SELECT account FROM former_usernames WHERE username_key = ${key} LIMIT 1)`,
-    ([row]) => row?.username
+    typed.includes("@") ? Effect.succeed([]) : sql<CurrentLogin>`
+      SELECT a.username AS login, NOT f.redirects AS "isHidden" FROM former_usernames f JOIN accounts a ON a.id = f.account
+      WHERE f.username_key = ${key} AND NOT a.gone AND a.username <> ''
+        AND NOT EXISTS (SELECT FROM accounts WHERE username_key = ${key} AND NOT gone) LIMIT 1`,
+    ([row]) => row ?? { login: typed, isHidden: false }
   )

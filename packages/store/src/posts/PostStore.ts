@@ -155,7 +155,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             } ORDER BY id DESC LIMIT ${limit}`,
           idsOf
         ),
-      /** The same for one group, and an author of this datacenter. The index `posts_own_in_group` has just these rows. */
+      /**
+       * The same for one group, and an author of this datacenter. The index `posts_own_in_group` has just these rows. The
+       * group's id is no lower bound, since imported posts can be older than their group.
+       */
       ofAuthorInGroup: (
         author: AccountId,
         group: AccountId,

@@ -61,7 +61,7 @@ const passToTwin = ({ registry }: Needs, mail: DueMail) =>
  */
 const toAccount = (link: (deps: Needs, account: AccountId) => Link): Writer => (deps, mail) =>
   Effect.gen(function*() {
-    const found = yield* deps.accounts.credentials(mail.login)
+    const found = yield* deps.accounts.credentials((yield* deps.accounts.currentLogin(mail.login)).login)
     if (found === undefined) return yield* Effect.as(deps.registry.passMail(mail), undefined)
     if (EmailSpellings.isOtherSpelling(mail.login, found.email)) yield* passToTwin(deps, mail)
     if (found.email === null || (found.disabledAt !== null && !(yield* deps.oauth.isLockedOut(found.id)))) {

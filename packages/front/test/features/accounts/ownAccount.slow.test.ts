@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { MailStore } from "@rookery/store/mail/MailStore"
 import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { changesPerHour } from "../../../src/features/accounts/OwnAccountRoutes.ts"
 import { downloadsPerDay } from "../../../src/features/transfer/DownloadRoutes.ts"
 import { atOnce, type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
@@ -101,6 +102,19 @@ describe("one's own account", () => {
         // Three mails for one name in an hour, whether it exists or not.
         const answers = yield* Effect.forEach(["ann", "ann", "ann", "ann"], ask)
         assert.deepStrictEqual(answers.map(({ status }) => status), [200, 200, 200, 429])
+      })
+    ))
+
+  it.live("gets a new password by a former name", () =>
+    withMail((client, mails) =>
+      Effect.gen(function*() {
+        const [ann, sql] = [yield* client.signUp("ann"), yield* SqlClient.SqlClient]
+        yield* sql`
+          INSERT INTO former_usernames (account, username, username_key, redirects)
+          VALUES (${BigInt(ann.id)}, 'ada', 'ada', false)`
+        const browser = makeBrowser(client.base)
+        yield* browser.submit(yield* browser.visit("/forgot-password"), { username: "Ada" })
+        assert.include((yield* browser.visit(pathIn(yield* nextMail(mails)))).text, "@ann")
       })
     ))
 

@@ -2,6 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -251,18 +252,46 @@ it.live("mentions inside the marks of Markdown get the current name", () =>
   })))
 
 it.live("a former name logs in, and tells nothing without the password", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const { ann, rename } = yield* setUp(client)
-    const { client_id, client_secret } = yield* client.register()
-    const logIn = (username: string, password: string) =>
-      client.call("POST", "/oauth/token", {
-        form: { grant_type: "password", client_id, client_secret, username, password }
-      })
-    for (const [former, current, redirect] of [["ann", "anna", true], ["ANNA", "zoe", false]] as const) {
-      yield* rename(ann, current, { redirect })
-      const { body } = yield* logIn(former, "correct horse")
-      assert.strictEqual((yield* client.ok("GET", Apps.mePath, { token: body.access_token })).username, current)
-    }
-    const [wrong, unknown] = [yield* logIn("ann", "wrong"), yield* logIn("nobody", "wrong")]
-    assert.deepStrictEqual([wrong.status, wrong.body], [unknown.status, unknown.body])
-  })))
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { ann, rename } = yield* setUp(client)
+      const { client_id, client_secret } = yield* client.register()
+      const logIn = (username: string, password: string) =>
+        client.call("POST", "/oauth/token", {
+          form: { grant_type: "password", client_id, client_secret, username, password }
+        })
+      for (const [former, current, redirect] of [["ann", "anna", true], ["ANNA", "zoe", false]] as const) {
+        yield* rename(ann, current, { redirect })
+        const { body } = yield* logIn(former, "correct horse")
+        assert.strictEqual((yield* client.ok("GET", Apps.mePath, { token: body.access_token })).username, current)
+      }
+      const [wrong, unknown] = [yield* logIn("ann", "wrong"), yield* logIn("nobody", "wrong")]
+      assert.deepStrictEqual([wrong.status, wrong.body], [unknown.status, unknown.body])
+
+      // The names without a redirect share their guesses, and a name with one shares those of the current name.
+      const guesses = (names: ReadonlyArray<string>) =>
+        Effect.forEach(names, (name) => Effect.map(logIn(name, "wrong"), ({ status }) => status))
+      assert.deepStrictEqual(yield* guesses(["anna", "ann", "zoe"]), [400, 429, 400])
+      yield* rename(ann, "eve")
+      assert.deepStrictEqual(yield* guesses(["zoe", "eve", "zoe"]), [400, 400, 429])
+    }),
+    { limits: { loginFailuresPerPlace: 2 } }
+  ))
+
+it.live("a mention of a moved person follows a rename of their new account", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { ann, bob, get, rename, sql } = yield* setUp(client)
+      const anna = yield* client.signUp("anna")
+      const { id } = yield* client.post(bob, "@ann Psst", { visibility: "direct" })
+      yield* sql`
+      INSERT INTO account_moves (former, successor, username, finished)
+      VALUES (${BigInt(ann.id)}, ${BigInt(anna.id)}, 'anna', true)`
+      yield* (yield* AccountStore).remove(BigInt(ann.id))
+      const read = Effect.andThen(readLog(client), get(bob, `/api/v1/statuses/${id}`))
+      yield* eventually(read, (post) => namesOf(post).join() === "anna")
+      yield* rename(anna, "zoe", { redirect: false })
+      yield* eventually(read, (post) => namesOf(post).join() === "zoe")
+    }),
+    { limits: { accountMillis: 1_000 } }
+  ))

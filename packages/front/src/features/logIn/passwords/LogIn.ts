@@ -110,12 +110,10 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const { name, password } = login
     if (login.way === "password grant" && Requirement.providerOf(deps)) return yield* Effect.fail(noPasswordGrant)
     if (name === "" || name.length > loginMax || password.length > passwordMax) return undefined
-    const named = yield* accounts.credentials(name)
-    // A renamed person may not know their new name yet. Only the right password shows that a former name is theirs.
-    const current = named !== undefined || name.includes("@") ? undefined : yield* accounts.nameAfterRename(name)
-    const found = current === undefined ? named : yield* accounts.credentials(current)
+    const { isHidden, login: current } = yield* accounts.currentLogin(name)
+    const found = yield* accounts.credentials(current)
     if (deps.joining?.hasNoAccess(login.address) === true) {
-      const [row] = named === undefined ? [] : yield* accounts.byIds([named.id])
+      const [row] = found === undefined || isHidden ? [] : yield* accounts.byIds([found.id])
       if (row === undefined || Roles.of(row) !== "owner") return yield* Effect.fail(noAccess)
     }
     const places = placesOf(found?.id ?? nobody, login)
@@ -126,7 +124,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const refuse = (reason: string) => Effect.as(record(login, found?.id, reason), undefined)
     const counted = yield* Effect.tapError(
       loginThrottle.take({
-        name: Secrets.digest(EmailSpellings.keyOf(name.normalize("NFKC"))),
+        name: (isHidden ? "before " : "") + Secrets.digest(EmailSpellings.keyOf(current.normalize("NFKC"))),
         network,
         device,
         isNetworkKnown: known.has(places.network)

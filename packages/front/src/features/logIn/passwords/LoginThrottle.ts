@@ -10,8 +10,8 @@ import type { FrontLimits } from "../../../Settings.ts"
 
 export interface LoginAttempt {
   /**
-   * Digest of the username or e-mail address, as typed. The two have separate counts, which hide that they belong to
-   * one account.
+   * Stands for the username, the e-mail address, or all former names without a redirect. The three have separate
+   * counts, which hide that they belong to one account. A former name with a redirect counts as the username.
    */
   readonly name: string
   readonly network: string

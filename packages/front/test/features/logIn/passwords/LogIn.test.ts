@@ -12,7 +12,10 @@ describe("a password that was not checked", () => {
   it.live("does not count as a guess, so that people who gave up waiting are not locked out", () =>
     Effect.gen(function*() {
       const deps = {
-        accounts: { credentials: () => Effect.undefined, nameAfterRename: () => Effect.undefined },
+        accounts: {
+          credentials: () => Effect.undefined,
+          currentLogin: (login: string) => Effect.succeed({ login, isHidden: false })
+        },
         oauth: { knownPlaces: () => Effect.succeed(new Set()) },
         loginThrottle: LoginThrottle.make(yield* RateLimits, { ...defaultLimits, loginFailuresPerPlace: 1 }),
         loginHashes: FairQueue.make({ atOnce: 1, waitingMax: 1, waitingPerKey: 1 })
