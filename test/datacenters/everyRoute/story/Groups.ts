@@ -96,7 +96,7 @@ export const privateGroup = async ({ ann, bob, cat, dan, eve, fay, members, serv
     await ann(`GET ${read}`)
   }
   await bob(`GET ${path}/timeline`, undefined, refused)
-  await bob(`GET ${path}/own_statuses?limit=2&max_id=9223372036854775807`)
+  await eve(`GET ${path}/own_statuses?limit=2&max_id=9223372036854775807`)
   await bob(`GET v1/statuses/${secret.id}`, undefined, refused)
   await members(`GET ${path}`)
   await servers.run("search-index")
