@@ -124,6 +124,10 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: Filter): ReadonlyArray<S
   ...given(filter.batch, (id) => sql`a.id = ANY(ARRAY(SELECT unnest(accounts) FROM account_batches WHERE id = ${id}))`)
 ]
 
+/** Few accounts wait, and an index of `sign_ups` has only those. A range of `accounts` could be read whole. */
+const pagedColumnOf = ({ status }: Filter): string =>
+  status === "pending" || status === "unconfirmed" ? "u.account" : "a.id"
+
 const createdAt = `to_timestamp(((who >> 22) + ${Snowflake.epochMillis}) / 1000.0)`
 
 const establishedAge = "now() - interval '72 hours'"
@@ -154,7 +158,7 @@ export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
     Effect.map(
       sql<{ id: AccountId }>`
         SELECT a.id FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id LEFT JOIN restrictions x ON x.account = a.id
-        WHERE ${sql.and(conditionsOf(sql, filter))} AND ${pageBy(sql, "a.id", query)}`,
+        WHERE ${sql.and(conditionsOf(sql, filter))} AND ${pageBy(sql, pagedColumnOf(filter), query)}`,
       (rows) => newestFirst(query, rows.map(({ id }) => id))
     ),
   /** Newest first. */
