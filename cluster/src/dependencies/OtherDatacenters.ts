@@ -20,6 +20,7 @@ import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as SplitSettings from "@rookery/store/cluster/SplitSettings"
 import { Context, Effect, Layer, Redacted, Scope, Stream } from "effect"
 import { SqlClient } from "effect/sql"
+import type { Server } from "node:http"
 import { AdminError } from "../admin/AdminError.ts"
 import * as MemberExits from "../sharding/MemberExits.ts"
 import { openDependency, type RetryPolicy } from "./AwaitDependency.ts"
@@ -105,6 +106,11 @@ export const gossipContext = (
   copies: Copies.RemotePostCache["Service"]
 ) => Effect.map(gossipParts(configuration, linked.datacenters), (parts) => ({ ...linked, ...parts, copies }))
 
+const splitNotices = Effect.promise(() => import("@rookery/datacenters/split/Notices"))
+
+/** Also for a server without other datacenters, which may have been restored from before its split. */
+export const listenForSplits = (server: Server) => Effect.flatMap(splitNotices, ({ listen }) => listen(server))
+
 export const connected = (configuration: Configuration, growing: TopologyWatch.Growing, processName: string) =>
   Effect.gen(function*() {
     const Probes = yield* Effect.promise(() => import("@rookery/datacenters/links/Probes"))
@@ -112,7 +118,7 @@ export const connected = (configuration: Configuration, growing: TopologyWatch.G
     const addresses = yield* TopologyWatch.start(configuration, linked, processName)
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
-    const SplitNotices = yield* Effect.promise(() => import("@rookery/datacenters/split/Notices"))
+    const SplitNotices = yield* splitNotices
     const Trends = yield* Effect.promise(() => import("@rookery/datacenters/discovery/TrendsElsewhere"))
     const { cellAccountsMax } = configuration
     const { copyAgeMillis } = gossipSettings(configuration)

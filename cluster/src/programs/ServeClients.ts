@@ -1,5 +1,4 @@
 /** Starts the front's HTTP server. If it cannot listen, the error names the settings to change. */
-import * as SplitNotices from "@rookery/datacenters/split/Notices"
 import * as Processor from "@rookery/front/features/media/pictures/Processor"
 import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import * as Front from "@rookery/front/Front"
@@ -9,6 +8,7 @@ import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
+import { listenForSplits } from "../dependencies/OtherDatacenters.ts"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import * as StartLog from "../telemetry/StartLog.ts"
 import { CannotListen } from "./ListenError.ts"
@@ -40,7 +40,7 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
     const serve = Front.serve(front, others, endedProcesses, web, levels)
     return yield* Effect.tap(
       Effect.provideService(serve, MediaStore, objects),
-      ({ server }) => SplitNotices.listen(server)
+      ({ server }) => listenForSplits(server)
     )
   }).pipe(
     Effect.catchTag(

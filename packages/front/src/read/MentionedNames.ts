@@ -5,7 +5,6 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { isVisibleToAnyone } from "@rookery/domain/posts/Post"
 import type { AccountStore } from "@rookery/store/accounts/AccountStore"
-import type { FoundName } from "@rookery/store/accounts/NameSql"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
@@ -16,6 +15,8 @@ import type { FrontSettings } from "../Settings.ts"
 
 /** Null for a deleted account. */
 type Name = string | null
+
+type FoundName = Effect.Success<ReturnType<AccountStore["Service"]["findNames"]>>[number]
 
 export type Cache = LoadingCache.LoadingCache<bigint, FoundName>
 

@@ -89,7 +89,7 @@ const latestNames = (
 export const namesAfterMoves = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>): Sql<CurrentNames> =>
   Effect.map(latestNames(sql, ids), known)
 
-export interface FoundName extends NameRow {
+interface FoundName extends NameRow {
   /** Whether the name belongs to another account, to which the person has moved. */
   readonly isMoved: boolean
 }

@@ -11,7 +11,7 @@ import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, us
 import { createPortal } from "react-dom"
 import { Icon } from "../parts/Icon.tsx"
 import { Failed } from "../parts/States.tsx"
-import { emojiPicker } from "../words/en/emojiPicker.ts"
+import { emojiPicker } from "../words/en/community/emojiPicker.ts"
 import { useLocale } from "../words/Words.ts"
 import { type Emoji, type Group, groups, inTone, makeSearch, type Tone, tones } from "./Emoji.ts"
 import { EmojiGrid } from "./EmojiGrid.tsx"

@@ -4,7 +4,7 @@ import type { Account } from "../api/Api.ts"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useTexts } from "../words/Areas.ts"
-import { personDialogs } from "../words/en/personDialogs.ts"
+import { personDialogs } from "../words/en/community/personDialogs.ts"
 import { useWords } from "../words/Words.ts"
 import { useChangeRelation } from "./useRelation.ts"
 

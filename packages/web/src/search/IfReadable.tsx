@@ -3,7 +3,7 @@ import * as UnreadDays from "@rookery/domain/search/UnreadDays"
 import type { ReactNode } from "react"
 import { Empty } from "../parts/States.tsx"
 import { useTexts } from "../words/Areas.ts"
-import { searchTips } from "../words/en/searchTips.ts"
+import { searchTips } from "../words/en/community/searchTips.ts"
 import { isolated } from "../words/Grammar.ts"
 
 export const IfReadable = (

@@ -1,7 +1,7 @@
 /** Shows the operators of the search by example. `docs/api/mastodon-api.md` lists all of them. */
 import type { ReactNode } from "react"
 import { useTexts } from "../words/Areas.ts"
-import { searchTips } from "../words/en/searchTips.ts"
+import { searchTips } from "../words/en/community/searchTips.ts"
 import { useLocale } from "../words/Words.ts"
 
 /** Those that are the same in every language. */

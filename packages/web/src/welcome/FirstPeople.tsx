@@ -11,7 +11,7 @@ import { shortLength, SuggestionRow, useSuggestions } from "../graph/Suggestions
 import { NextStep } from "../parts/NextStep.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { useTexts } from "../words/Areas.ts"
-import { firstSteps } from "../words/en/firstSteps.ts"
+import { firstSteps } from "../words/en/community/firstSteps.ts"
 import { useWords } from "../words/Words.ts"
 
 const longLength = 8

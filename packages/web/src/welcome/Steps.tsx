@@ -8,7 +8,7 @@ import { preferencesOf } from "../settings/Texts.ts"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { KeptForm, Submit } from "../unsent/KeptForm.tsx"
 import { useTexts } from "../words/Areas.ts"
-import { firstSteps } from "../words/en/firstSteps.ts"
+import { firstSteps } from "../words/en/community/firstSteps.ts"
 import { useWords } from "../words/Words.ts"
 import { FirstPeople } from "./FirstPeople.tsx"
 

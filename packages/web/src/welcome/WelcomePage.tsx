@@ -11,7 +11,7 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import { useTexts } from "../words/Areas.ts"
-import { firstSteps } from "../words/en/firstSteps.ts"
+import { firstSteps } from "../words/en/community/firstSteps.ts"
 import { setPostponed } from "./Postponed.tsx"
 import { NameStep, PeopleStep, PictureStep } from "./Steps.tsx"
 

@@ -1,5 +1,5 @@
 /** Texts of the dialogs that mute, block or report a person, or keep a note about them. */
-import { counted, isolated } from "../Grammar.ts"
+import { counted, isolated } from "../../Grammar.ts"
 
 const days = counted("ar", { many: "# يومًا", other: "# يوم" })
 

@@ -1,5 +1,5 @@
 /** Texts of a new member's first steps. */
-import { isolated } from "../Grammar.ts"
+import { isolated } from "../../Grammar.ts"
 
 export const firstSteps = {
   title: "أهلًا بك",
