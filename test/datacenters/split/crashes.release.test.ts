@@ -132,5 +132,9 @@ it.live("no acknowledged write is lost, and nothing is sent twice", () =>
       (yield* Program.run("rookery", ["datacenters", "rejoin"], restored)).output,
       "a does not know that c was split from a: restore a backup from after the split"
     )
+    // An operator who overrules that gets a cell that stops as soon as the others reach it.
+    const overruled = yield* Program.run("rookery", ["datacenters", "rejoin", "--without", "b"], restored)
+    assert.strictEqual(overruled.code, 0, overruled.output)
+    yield* refusesServer(restored, "this database is from before c was split from a")
     for (const cell of ["b", "c"]) yield* site.stop(cell)
   }), 1_500_000)
