@@ -63,6 +63,8 @@ type ReplicationServices =
 export interface Options<E> {
   /** A migrated database, from {@link database}. */
   readonly databaseUrl: string
+  /** Default: a new folder, which ends with the layer. */
+  readonly mediaFolder?: string | undefined
   /** Its open connections, from {@link borrow}. By default the actors open their own. */
   readonly pool?: ReusedDatabases.Borrowed["pool"]
   readonly snapshots: Layer.Layer<SnapshotStore, E>
@@ -131,13 +133,14 @@ export const stores = (databaseUrl: string, applicationName: string) =>
 /** The stores and the shards of accounts, as an operator's command has them. */
 export const withoutActors = (databaseUrl: string) => Layer.merge(stores(databaseUrl, "test command"), sharding(60_000))
 
-const mediaFolder = Effect.acquireRelease(
+/** A folder for pictures, which is removed when the scope closes. */
+export const mediaFolder = Effect.acquireRelease(
   Effect.promise(() => mkdtemp(join(tmpdir(), "rookery-media-"))),
   (folder) => Effect.promise(() => rm(folder, { recursive: true, force: true }))
 )
 
-/** Stores pictures in a temporary folder, which is removed when the scope closes. */
-const media = Layer.unwrap(Effect.map(mediaFolder, MediaStoreFolder.layer))
+const media = (folder: string | undefined) =>
+  Layer.unwrap(Effect.map(folder === undefined ? mediaFolder : Effect.succeed(folder), MediaStoreFolder.layer))
 
 /** The actors, and the services that their callers need: sharding, stores, ids and bus. */
 export const layer = <E>(options: Options<E>) =>
@@ -155,7 +158,7 @@ export const layer = <E>(options: Options<E>) =>
         ? stores(options.databaseUrl, POOL.applicationName)
         : Layer.provideMerge(AllStores.layer, options.pool),
       options.snapshots,
-      media,
+      media(options.mediaFolder),
       LocalIds.layer(options.machine, options.accountMachines),
       RateLimitsMemory.layer,
       SharedResultsAlone.layer

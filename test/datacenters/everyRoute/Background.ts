@@ -42,7 +42,8 @@ const periodic = [
   "view-counts",
   "poll-endings",
   "keyword-flags",
-  "remote-account-ranks"
+  "remote-account-ranks",
+  "split-sweep"
 ] as const
 export type Periodic = typeof periodic[number]
 

@@ -13,10 +13,11 @@ import * as GraphJob from "@rookery/graph/jobs/GraphJob"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import * as TestCluster from "@rookery/testkit/TestCluster"
-import { type Context, Effect, Layer } from "effect"
+import { type Context, Effect, Layer, Scope } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Deployment from "../inProcess/Deployment.ts"
 import * as Fronts from "../inProcess/Fronts.ts"
+import * as Machines from "../splitData/Machines.ts"
 import * as Background from "./Background.ts"
 
 /** Nothing connects to this address. */
@@ -75,40 +76,57 @@ const oneServer = Effect.fnUntraced(function*(settings: FrontSettings, accountMa
     Effect.flatMap((none) => serve(settings, none)),
     Effect.provideContext(services)
   )
-  return { cells: [cell], deployment: undefined, hasMessagesUnderWay: () => false }
+  return {
+    cells: [cell],
+    deployment: undefined,
+    hasMessagesUnderWay: () => false,
+    chooseHalf: () => {},
+    split: async () => {}
+  }
 })
 
-type CellOptions = Pick<Deployment.Options, "copies">
+interface CellOptions extends Pick<Deployment.Options, "copies"> {
+  /** Cell 0 then has the people of cell 2, until `split` is called. */
+  readonly isSplitLater?: boolean
+}
 
 const threeCells = Effect.fnUntraced(
-  function*(settings: FrontSettings, run: (job: string) => Promise<void>, options: CellOptions) {
+  function*(settings: FrontSettings, run: (job: string) => Promise<void>, { isSplitLater, ...options }: CellOptions) {
+    const [machines, ofHalves] = [Machines.make(), isSplitLater ? yield* TestCluster.mediaFolder : undefined]
     const deployment = yield* Deployment.make({
       ...options,
       postgresUrl: inject("postgresUrl"),
       seed: 1,
-      datacenters: 3,
+      datacenters: isSplitLater ? 2 : 3,
       site: "main",
       settings: runner,
-      gossip: { rowMillis: 7 * 86_400_000 }
+      gossip: { rowMillis: 7 * 86_400_000 },
+      ...isSplitLater && { accountMachines: machines.of, mediaFolder: (cell) => cell === 1 ? undefined : ofHalves }
     })
     const { all } = deployment
-    // The cells learn each other's feature level.
-    yield* Effect.promise(() => Background.started("replicated-tables", 6).then(() => run("replicated-tables")))
-    const fronts = all.map((): Array<string> => [])
-    const cells = yield* Effect.forEach(all, ({ number, running }) =>
+    const learnFeatureLevels = Effect.promise(() =>
+      Background.started("replicated-tables", all.length * (all.length - 1)).then(() => run("replicated-tables"))
+    )
+    const [fronts, cells] = [[0, 1, 2].map((): Array<string> => []), new Array<Cell>()]
+    /** The front ends when its cell stops. The next one takes its port, since other fronts read an address only once. */
+    const startFront = ({ number, running }: Deployment.Datacenter) =>
       Effect.gen(function*() {
         const { replication } = running()!
+        const port = Number(URL.parse(fronts[number]![0] ?? "")?.port ?? 0)
         yield* Layer.build(SearchAndTrends.layer(trends, TrendsElsewhere.refresh(replication)))
-        const cell: Cell = yield* serve(
-          settings,
-          yield* ForFronts.connect(settings, { ...replication, fronts, media: [] })
-        )
-        fronts[number]!.push(cell.url)
-        return cell
-      }).pipe(Effect.provideContext(running()!.context)))
+        const others = yield* ForFronts.connect(settings, { ...replication, fronts, media: [] })
+        cells[number] = yield* serve({ ...settings, port }, others)
+        fronts[number]![0] = cells[number].url
+      }).pipe(Scope.provide(running()!.scope), Effect.provideContext(running()!.context))
+    yield* Effect.andThen(learnFeatureLevels, Effect.forEach(all, startFront))
     const hasMessagesUnderWay = () =>
       all.some((to) => all.some((from) => from !== to && to.running()!.replication.links.state(from.name).pending > 0))
-    return { cells, deployment, hasMessagesUnderWay }
+    const split = Effect.gen(function*() {
+      const half = yield* deployment.split(all[0]!, machines.handOver())
+      yield* Effect.andThen(learnFeatureLevels, Effect.forEach([all[0]!, half], startFront))
+    })
+    const runHere = Effect.runPromiseWith(yield* Effect.context<never>())
+    return { cells, deployment, hasMessagesUnderWay, chooseHalf: machines.choose, split: () => runHere(split) }
   }
 )
 
@@ -120,7 +138,7 @@ export const start = Effect.fnUntraced(function*(
   const settings = yield* frontSettings
   const skip = yield* Background.holdCacheClock
   const { aroundRounds, run } = Background.holdJobs()
-  const { cells, deployment, hasMessagesUnderWay } = yield* Effect.provideService(
+  const { cells, chooseHalf, deployment, split, hasMessagesUnderWay } = yield* Effect.provideService(
     count === 1 ? oneServer(settings, accountMachines) : threeCells(settings, run, options),
     Jobs.AroundRounds,
     aroundRounds
@@ -130,8 +148,10 @@ export const start = Effect.fnUntraced(function*(
   const query = (text: string) =>
     inAll(SqlClient.SqlClient.use((sql) => Effect.map(sql.unsafe(text).values, ([row = []]) => row)))
   return {
-    /** One server stands for each cell. */
-    cell: (number: number): Cell => cells[number % count]!,
+    /** One server stands for each cell, and a cell for its later half. */
+    cell: (number: number): Cell => cells[number % 3] ?? cells[0]!,
+    /** All must have settled. The sweep waits for `run`. */
+    split,
     inAll,
     deployment,
     run: (job: Background.Periodic) => run(job),
@@ -147,7 +167,10 @@ export const start = Effect.fnUntraced(function*(
       return wrong
     },
     /** Closes the other cells for sign-ups. */
-    openOnly: (number: number) => query(`UPDATE gossip_datacenters SET takes_accounts = number = ${number} WHERE own`)
+    openOnly: (number: number) => {
+      chooseHalf(number === 2)
+      return query(`UPDATE gossip_datacenters SET takes_accounts = number = ${number % cells.length} WHERE own`)
+    }
   }
 })
 

@@ -15,6 +15,7 @@ import { publicUrl, type Servers } from "./Servers.ts"
 export interface Step {
   /** The same in both plays. */
   readonly key: string
+  readonly chapter: string
   /** File and line in the story. */
   readonly place: string
   readonly by: string
@@ -30,6 +31,8 @@ interface Options {
   readonly headers?: Record<string, string>
   /** The request must get status 400 or more. All others must succeed. */
   readonly isRefused?: boolean
+  /** A read of an earlier chapter. It may get any status, since the story has gone on. */
+  readonly isRepeated?: boolean
   /** Returns the part of the body to compare, if the rest differs even between two runs on one server. */
   readonly steady?: (body: Json) => Json
   /** Repeats a read until this holds. For work that `settle` cannot see. */
@@ -98,6 +101,7 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
   const faults: Array<string> = []
   const mapped = makeMapping()
   const counts = new Map<string, number>()
+  const reads: Array<() => Promise<unknown>> = []
   let writer: object | undefined
   let chapter = ""
 
@@ -112,7 +116,15 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
     const kind = `${chapter}: ${by}: ${route}`
     counts.set(kind, (counts.get(kind) ?? 0) + 1)
     const parameters = [...new URLSearchParams(request.split("?")[1]).keys()]
-    const known = { key: `${kind} #${counts.get(kind)}`, place, by, route, parameters, isAtOnce: writer !== undefined }
+    const known = {
+      key: `${kind} #${counts.get(kind)}`,
+      chapter,
+      place,
+      by,
+      route,
+      parameters,
+      isAtOnce: writer !== undefined
+    }
     return (answer: Answer): Step => ({ ...known, answer: mapped(answer) })
   }
 
@@ -150,7 +162,7 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
 
     const send = async (place: string, request: string, body?: Json, options: Options = {}): Promise<Reply> => {
       const [method, path] = [request.split(" ")[0]!, pathOf(request.slice(request.indexOf(" ") + 1))]
-      const { isRefused = false, steady = (all) => all, until } = options
+      const { isRefused = false, isRepeated = false, steady = (all) => all, until } = options
       if (writer !== undefined && writer !== self) await settle()
       const [front, stepOf] = [nextFront(), nextStep(place, name, `${method} ${path}`)]
       const isRepeatable = method === "GET" && path.startsWith("/api/") && writer === undefined
@@ -167,10 +179,15 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
           continue
         }
         steps.push(step)
-        if (isEarly || reply.status >= 400 !== isRefused) {
+        if (isEarly || !isRepeated && reply.status >= 400 !== isRefused) {
           faults.push(`${place} ${name}: ${step.route}: ${reply.status} ${reply.text.slice(-300)}`)
         }
         if (method !== "GET") writer = self
+        else if (path.startsWith("/api/") && !isRepeated) {
+          reads.push(() =>
+            send(place, request, undefined, { headers: options.headers ?? {}, steady, isRepeated: true })
+          )
+        }
         return reply
       }
     }
@@ -260,7 +277,12 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
     await run().then(settle).catch((error) => faults.push(`the chapter ${name} ended early: ${inspect(error)}`))
   }
 
-  return { actor, settle, play, steps, faults }
+  /** Sends all reads of the API again. */
+  const repeatReads = async () => {
+    for (const read of reads) await read()
+  }
+
+  return { actor, settle, play, repeatReads, steps, faults }
 }
 
 export type Stage = ReturnType<typeof make>

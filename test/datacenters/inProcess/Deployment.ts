@@ -37,6 +37,8 @@ export interface Options {
   readonly settings?: Partial<Settings>
   /** The machine numbers of a datacenter's new accounts. Default: that of its process. */
   readonly accountMachines?: (datacenter: number) => ReadonlyArray<number>
+  /** The folder of a datacenter's pictures. Default: a new one for each start. */
+  readonly mediaFolder?: (datacenter: number) => string | undefined
   /** Milliseconds by which each datacenter's clock is ahead. Default: 0. */
   readonly clocks?: ReadonlyArray<number>
   readonly duplicateShare?: number
@@ -186,8 +188,9 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
       Effect.flatMap((made) => Gossip.make(watched = made))
     )
     const accountMachines = plan.options.accountMachines?.(of.number)
+    const mediaFolder = plan.options.mediaFolder?.(of.number)
     const cluster = yield* Layer.buildWithMemoMap(
-      TestCluster.layer({ databaseUrl, snapshots, settings, machine, accountMachines, replication }),
+      TestCluster.layer({ databaseUrl, snapshots, settings, machine, accountMachines, mediaFolder, replication }),
       Layer.makeMemoMapUnsafe(),
       scope
     )
