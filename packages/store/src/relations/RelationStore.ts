@@ -54,7 +54,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           coalesce((SELECT note FROM account_notes WHERE ${sql.literal(byViewer)}), '') AS note
         FROM unnest(${int8s(pairs.map(({ viewer }) => viewer))}, ${int8s(pairs.map(({ other }) => other))})
           WITH ORDINALITY AS i (viewer, other, ord)
-        CROSS JOIN LATERAL (SELECT id, disabled_at FROM accounts WHERE id = i.other OFFSET 0) a
+        CROSS JOIN LATERAL (SELECT id, disabled_at FROM accounts WHERE id = i.other AND NOT gone OFFSET 0) a
         LEFT JOIN LATERAL (SELECT * FROM follows WHERE follower = i.viewer AND followee = a.id OFFSET 0) f ON f.active
         LEFT JOIN LATERAL (SELECT * FROM follow_requests WHERE ${sql.literal(byViewer)} OFFSET 0) q ON true
         LEFT JOIN LATERAL (SELECT * FROM mutes WHERE ${sql.literal(byViewer)} OFFSET 0) m ON ${

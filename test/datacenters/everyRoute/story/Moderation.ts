@@ -151,6 +151,7 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
   await mona(`DELETE ${admin}?reason=Loud`)
   await members(`GET ${account}`, undefined, refused)
   await staff(`GET ${admin}`, undefined, refused)
+  await members(`GET v1/accounts/relationships?id[]=${idOf(ned)}&with_suspended=true`)
 }
 
 export const batches = async ({ actor, ann, apply, join, max, members, mona, olga, settle, smtpPort, staff }: Cast) => {
