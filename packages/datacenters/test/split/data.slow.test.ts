@@ -1,11 +1,14 @@
 /** Plans, converts and sweeps a single server with enough rows for several rounds. test/datacenters/splitData has stories. */
 import { assert, inject, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { allFollowers } from "@rookery/store/accounts/FollowerSql"
 import * as Archive from "@rookery/store/archive/Archive"
 import { decode } from "@rookery/store/archive/Chunk"
 import * as MemberSecret from "@rookery/store/cluster/MemberSecret"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import * as LeaseStore from "@rookery/store/ids/LeaseStore"
+import { markActive } from "@rookery/store/insights/ActiveDays"
+import * as InsightStore from "@rookery/store/insights/InsightStore"
 import { releaseSharedPictures } from "@rookery/store/links/LinkStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import * as TestCluster from "@rookery/testkit/TestCluster"
@@ -127,6 +130,21 @@ it.live(
     yield* sql.withTransaction(Effect.andThen(Apply.begin(sql, 1), adoptRecords(sql, 0, copies)))
     assert.strictEqual(yield* valueOf("SELECT count(*) FROM remote_follows WHERE active"), "5")
     assert.strictEqual(yield* valueOf("SELECT count(*) FROM follows WHERE NOT active"), "0")
+  }),
+  120_000
+)
+
+it.live(
+  "before the sweep, a half counts only its own active people, and ranks all accounts by all their followers",
+  afterCut(function*() {
+    const insights = yield* InsightStore.make
+    const days = { from: Date.now() - 86_400_000, to: Date.now() + 86_400_000, tag: "" }
+    for (const [name, table] of [["active_users", "active_days"], ["active_app_users", "app_active_days"]] as const) {
+      yield* run(markActive("SELECT id FROM accounts", table))
+      assert.strictEqual((yield* insights.count({ ...days, name })).get("total"), people / 2)
+    }
+    const ranks = `SELECT DISTINCT ${allFollowers("a")} FROM accounts a JOIN authors w ON w.account = a.id`
+    assert.deepStrictEqual(yield* run(ranks), [[10]])
   }),
   120_000
 )

@@ -47,7 +47,7 @@ const queriesFor = (
 
   const activityIn = (table: ActivityTable) => sql`
     SELECT account, month + n AS day FROM ${sql.literal(table)} activity, generate_series(0, 30) n
-    WHERE month > ${dateAt(from)} - 31 AND month < ${dateAt(to)} AND (days >> n) & 1 = 1
+    WHERE month > ${dateAt(from)} - 31 AND month < ${dateAt(to)} AND (days >> n) & 1 = 1 AND NOT is_remote(account)
       AND month + n >= ${dateAt(from)} AND month + n < ${dateAt(to)}
       AND ${sql.literal(lacksRowInBulk("sign_ups u", "u.account = activity.account AND u.pending"))}`
   const members = sql.literal(`accounts a WHERE NOT remote AND disabled_at IS NULL AND ${isPerson("a.id")}`)

@@ -101,6 +101,10 @@ const accounts = ({ other }: Half): string => `
   }
   WHERE home_of(id) = ${other}`
 
+/** Lists sort remote accounts by a copy of their owner's total. AccountRanks.ts would need days to reach a million accounts. */
+const ranks = ({ other }: Half): string => `
+  UPDATE authors SET followers_elsewhere = followers + followers_elsewhere WHERE followers > 0 AND home_of(account) = ${other}`
+
 const followRequests = ({ other }: Half): ReadonlyArray<string> => [
   "DELETE FROM follow_requests WHERE is_remote(account) AND is_remote(target)",
   `UPDATE follow_requests SET reblogs = true, notify = false, languages = NULL WHERE home_of(account) = ${other}`,
@@ -135,7 +139,7 @@ export const convertHalf = Effect.fnUntraced(function*(half: Half) {
     // Some rules look at the addresses of accounts.
     yield* withoutTriggers(
       sql,
-      runAll(sql, [...byCatalog(rules, half), accounts(half), ...followRequests(half), ...queues(half)])
+      runAll(sql, [...byCatalog(rules, half), accounts(half), ranks(half), ...followRequests(half), ...queues(half)])
     )
     yield* runAll(sql, spreadApps(half))
     yield* Moments.record(sql, "timelinesRebuiltAt")
