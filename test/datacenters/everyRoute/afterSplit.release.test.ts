@@ -18,17 +18,27 @@ const sweep = async ({ servers, settle }: Cast) => {
   await settle()
 }
 
+const [early, late] = ["threads", Object.keys(chapters).at(-1)!]
+
+/**
+ * A front that stops saves its views, so all plays save them wherever any play splits. Ranks are copied before the split,
+ * which must keep them.
+ */
+const pause = (isSplit: boolean) => async ({ servers }: Cast) => {
+  await servers.run("view-counts")
+  await servers.run("remote-account-ranks")
+  if (isSplit) await servers.split()
+}
+
 const withSplitAfter = (last: string): Chapters => ({
   ...Object.fromEntries(
-    Object.entries(chapters).flatMap((entry) =>
-      entry[0] === last ? [entry, ["split", ({ servers }) => servers.split()]] : [entry]
+    Object.entries(chapters).flatMap(([name, chapter]) =>
+      name === early || name === late ? [[name, chapter], [`after ${name}`, pause(name === last)]] : [[name, chapter]]
     )
   ),
   beforeSweep: (_, stage) => stage.repeatReads(),
   afterSweep: (cast, stage) => sweep(cast).then(stage.repeatReads)
 })
-
-const [early, late] = ["threads", Object.keys(chapters).at(-1)!]
 
 it.live(
   "a cell that is split answers the story of every route as one server does",

@@ -22,7 +22,10 @@ export const posts = async ({ ann, bob, cat, dan, eve, fay, members, servers, se
   })
   await post(bob, "@fay Which #lake?", { in_reply_to_id: id })
   for (const person of [dan, bob, cat]) {
-    for (const verb of ["favourite", "reblog", "bookmark"]) await person(`POST v1/statuses/${id}/${verb}`)
+    // If a like and a repost reach another cell in one message, the repost's notification comes first.
+    await person(`POST v1/statuses/${id}/favourite`)
+    await settle()
+    for (const verb of ["reblog", "bookmark"]) await person(`POST v1/statuses/${id}/${verb}`)
   }
   for (const person of [ann, eve]) await post(person, `${person.self.username} quotes`, { quoted_status_id: id })
   await fay(`PUT v1/statuses/${id}`, { status: "One grey #heron at the #lake" })
@@ -110,10 +113,10 @@ export const notifications = async ({ ann, bob, cat, members, servers, staff }: 
   const onlyFailure = { steady: ({ failure }) => ({ failure }) }
   const reply = await ann("POST v1/statuses", answer, onlyFailure)
   await ann(`DELETE v1/statuses/${parent.id}`)
+  // Each cell numbers its scheduled posts by itself.
   await servers.inAll(
-    SqlClient.SqlClient.use((sql) =>
-      sql`UPDATE scheduled_posts SET scheduled_at = now(), attempt_at = now() WHERE id = ${BigInt(reply.id)}`
-    )
+    SqlClient.SqlClient.use((sql) => sql`UPDATE scheduled_posts SET scheduled_at = now(), attempt_at = now()
+        WHERE id = ${BigInt(reply.id)} AND account = ${BigInt(idOf(ann))}`)
   )
   await ann("GET v1/notifications?types[]=scheduled_status.failure", undefined, { until: (all) => all.length > 0 })
   await ann(`GET v1/scheduled_statuses/${reply.id}`, undefined, onlyFailure)
