@@ -128,9 +128,10 @@ describe("the local cells", () => {
         // The command waits at most 2 s for metrics, so a busy machine may need a second attempt.
         const status = Effect.map(cli(eastEnv, "datacenters", "status"), ({ output }) => output)
         const isComplete = (text: string) =>
-          /this is east\nwest +connected, \d+ messages? to read\n[^]*0 messages refused\nto be sent: \d+ changes/.test(
-            text
-          )
+          /this is east\nwest +connected, \d+ messages? to read\n[^]*0 messages refused\nto be sent: \d+ changes?,/
+            .test(
+              text
+            )
         const shown = yield* Effect.repeat(status, { until: isComplete, times: 5 })
         assert.isTrue(isComplete(shown), shown)
         assert.match((yield* cli({}, "cluster", "stop-datacenter", "west")).output, /west stopped/)

@@ -55,7 +55,12 @@ it.live.runIf(process.platform === "linux")(
       yield* Effect.forEach([url, b.url], community.requireAllAt)
 
       for (const prefix of ["", "DATA_DIR=.data/site/b "]) {
-        yield* until("the sweep has ended", run(prefix + status), (text) => !text.includes("sweep"), 240)
+        yield* until(
+          "the sweep has ended",
+          run(prefix + status),
+          (text) => text.includes("b was split from a; this cell's sweep has ended"),
+          240
+        )
         yield* run(`${prefix}npx rookery backups now`, 0, { BACKUP_TO: join(folder, "backups") })
       }
       const backups = readdirSync(join(folder, "backups")).filter((name) => name.includes(".backup"))

@@ -13,7 +13,7 @@ const run = Effect.fnUntraced(function*(repair: boolean) {
   if (yield* awaitsSweep) {
     return yield* new AdminError({
       message:
-        "the sweep after a split is still separating the counters: wait until `rookery datacenters status` shows no sweep"
+        "the sweep after a split is still separating the counters: wait until `rookery datacenters status` says that it has ended"
     })
   }
   const shown: Array<string> = []

@@ -16,6 +16,7 @@ import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
 import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
 import * as SplitReport from "../admin/datacenters/split/Report.ts"
+import { counted } from "../admin/Figures.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as TopologyReport from "../admin/TopologyReport.ts"
@@ -33,7 +34,7 @@ const show = Effect.gen(function*() {
     `this is ${own}`,
     ...links.map(LinkReport.describe),
     ...RejoinReport.ofUnasked(unasked),
-    `to be sent: ${number(backlog.rows)} changes, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
+    `to be sent: ${counted(backlog.rows, "change")}, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
     `contents of remote posts: ${
       cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`
     }`,

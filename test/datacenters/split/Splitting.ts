@@ -110,7 +110,12 @@ export const makeSite = Effect.fnUntraced(
         return datacenters[Datacenters.ownerOf(Datacenters.make(datacenters, "a"), BigInt(id))!].name
       },
       awaitSweep: (name: string) =>
-        until(`${name} has swept`, run(name, ["datacenters", "status"]), ({ output }) => !output.includes("sweep"), 240)
+        until(
+          `${name} has swept`,
+          run(name, ["datacenters", "status"]),
+          ({ output }) => !output.includes("sweep after the split"),
+          240
+        )
     }
   }
 )

@@ -82,7 +82,9 @@ const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, user
 /** A move would take the unswept rows of the other half for those of people here. */
 const refuseDuringSweep = (context: MoveContext, datacenter: number) =>
   refuse(
-    `${nameOf(context, datacenter)} has been split: wait until \`rookery datacenters status\` there shows no sweep`
+    `${
+      nameOf(context, datacenter)
+    } has been split: wait until \`rookery datacenters status\` there says that the sweep has ended`
   )
 
 const askToPrepare = (context: MoveContext, datacenter: number, email: string | null) =>
