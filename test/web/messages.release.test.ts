@@ -76,7 +76,7 @@ describe("a message", () => {
     await line(page).fill("Coffee with @lena?")
     await line(page).press("Enter")
     await page.getByRole("button", { name: "Add @lena and send" }).click()
-    await page.waitForURL("**/conversations/@ada,lena")
+    await page.waitForURL("**/conversations/@ada,lena?people=*")
     await shows(page, ["Coffee with @lena?"])
     assert.strictEqual(await receivedBy("lena"), 1)
     // The browser logs each refusal that led to the question, and that of the late request.
@@ -91,7 +91,7 @@ describe("a message", () => {
     await line(page).fill("Not sent yet")
     await page.goto("/drafts")
     await page.getByRole("link", { name: "Continue" }).click()
-    await page.waitForURL("**/conversations/@omar")
+    await page.waitForURL("**/conversations/@omar?people=*")
     assert.strictEqual(await line(page).inputValue(), "Not sent yet")
     await callAs(site(), "omar", "POST", `accounts/${site().seeded.people.get("sam")!.id}/block`)
     await page.reload()

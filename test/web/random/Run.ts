@@ -78,7 +78,8 @@ export const play = async (
   }
   const openIn = (window: Window, choices: Seeded.Seeded) => async (...paths: ReadonlyArray<string>) => {
     const path = choices.pick(paths)
-    if (path === pathOf(window)) return
+    // An open chat adds the ids of its people to its address.
+    if (path === pathOf(window).replace(/\?people=.*/, "")) return
     depths.set(window, depths.get(window) + 1)
     await step(`window ${window.name} opens ${path}`, () => followLink(window, path), limits.minute, [window])
   }

@@ -1,10 +1,11 @@
 /**
  * The messages with one person or a group, and a line to write the next one. The path names the people. If some
- * of them are gone, the query names a conversation, and the chat can only be read.
+ * of them are gone, the query names a conversation, and the chat can only be read. An open chat adds the ids of its
+ * people to the query, so that a reload finds them after a rename.
  */
 import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
-import { useInfiniteQuery, useQueries } from "@tanstack/react-query"
+import { useInfiniteQuery, useQueries, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -16,6 +17,7 @@ import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { watchKeyboard } from "../fields/Keyboard.ts"
 import { pathOfGroup } from "../groups/Group.ts"
+import { setAddress } from "../navigation/History.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
@@ -36,6 +38,7 @@ import { historyQuery } from "./History.ts"
 import { markRead, useChats } from "./ListedChats.ts"
 import { Message } from "./Message.tsx"
 import { MessageForm } from "./MessageForm.tsx"
+import { peopleQuery } from "./People.ts"
 import { conversationsOf, titleOf } from "./Texts.ts"
 import { useLeaveItems } from "./useLeaveItems.ts"
 import { useReadLines } from "./useReadLines.ts"
@@ -213,13 +216,33 @@ const Chat = ({ endedId, people }: { readonly endedId: string | undefined; reado
   )
 }
 
+/** Opens the chat under the names that its people have now. */
+const Renamed = ({ ids }: { readonly ids: ReadonlyArray<string> }): ReactNode => (
+  <Loaded query={useQuery(peopleQuery(useApi(), ids))}>
+    {(people) => <Moved to={people.length === ids.length ? pathOfChat(people) : undefined} />}
+  </Loaded>
+)
+
 export default function ChatPage({ params, query }: PageProps): ReactNode {
   const api = useApi()
   const me = useMe()!
   const names = [...new Set(params["name"]!.toLowerCase().split(","))].slice(0, mentionsMax)
   const found = useQueries({ queries: names.map((name) => accountQuery(api, name)) })
-  if (found.some(({ error }) => isMissing(error))) return <Missing />
   const accounts = found.flatMap(({ data }) => data ?? [])
+  const isAnyMissing = found.some(({ error }) => isMissing(error))
+  const ids = accounts.length === names.length ? accounts.map(({ id }) => id).toSorted().join("-") : undefined
+  const conversation = query.get("conversation") ?? ""
+  const known = query.get("people")?.split("-").filter(isId).slice(0, mentionsMax) ?? []
+  const path = `/conversations/@${params["name"]}`
+  const lacksIds = known.length === 0 && conversation === "" && !isAnyMissing
+  useEffect(() => {
+    // Under a dialog, the address is the dialog's.
+    if (lacksIds && ids !== undefined && location.pathname === path) setAddress(`${path}?people=${ids}`)
+  }, [ids, lacksIds, path])
+  if (known.length > 0 && (isAnyMissing || (ids !== undefined && ids !== known.join("-")))) {
+    return <Renamed ids={known} />
+  }
+  if (isAnyMissing) return <Missing />
   if (accounts.length < names.length) {
     return found.some(({ isError }) => isError)
       ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />
@@ -228,7 +251,6 @@ export default function ChatPage({ params, query }: PageProps): ReactNode {
   // A message that begins with the name of a group would go to all its members.
   const group = accounts.find((account) => account.group)
   if (group !== undefined) return <Moved to={pathOfGroup(group)} />
-  const conversation = query.get("conversation") ?? ""
   return (
     <Chat
       endedId={isId(conversation) ? conversation : undefined}
