@@ -1,7 +1,7 @@
 /** Tests keyword rules that hold or refuse a post, as a moderator and an author see them. */
 import { assert, it } from "@effect/vitest"
 import { confirm, follow, isAccessible, press, sees, send, textBox, useTool } from "./PageSteps.ts"
-import { postWith, runSql, useSite, visitAs } from "./Site.ts"
+import { callAs, postWith, runSql, useSite, visitAs } from "./Site.ts"
 
 const site = useSite()
 
@@ -14,6 +14,9 @@ it("a moderator adds rules, and decides about the posts that they hold", async (
     await press(marta.page, "Add keyword")
     await marta.page.locator(".line", { hasText: keyword }).getByText(action).waitFor()
   }
+  await marta.page.getByLabel("Keyword or phrase").fill("casino")
+  await press(marta.page, "Add keyword")
+  await sees(marta.page, "remove it and add the keyword again")
 
   const { close, page } = await visitAs(site(), "sam", "/write")
   await textBox(page).fill("Cheap pills")
@@ -26,6 +29,9 @@ it("a moderator adds rules, and decides about the posts that they hold", async (
   await sees(page, "Waiting for approval")
   await sees(page, "No drafts")
   assert.strictEqual(await page.getByRole("button", { name: "Change time" }).count(), 0)
+  const held = page.locator("section", { has: page.getByRole("heading", { name: "Held posts" }) }).locator(".draft-row")
+  assert.strictEqual((await held.locator("h3").innerText()).trim(), "Waiting for approval")
+  assert.notInclude(await held.innerText(), "Anyone can see")
 
   await page.goto("/write")
   await textBox(page).fill("Visit my casino")
@@ -36,11 +42,18 @@ it("a moderator adds rules, and decides about the posts that they hold", async (
   await press(page, "Show")
   await sees(page, "It opens at nine")
 
+  const parent = await callAs(site(), "marta", "POST", "statuses", { status: "Where?" })
+  await page.goto(`/write?reply=${parent.id}`)
+  await textBox(page).fill("Behind the casino")
+  await page.locator(".composer:visible").getByRole("button", { name: /^(Post|Reply)$/ }).click()
+  await sees(page, "will appear once a moderator approves it")
+  await callAs(site(), "marta", "DELETE", `statuses/${parent.id}`)
+
   await marta.page.goto("/admin")
-  await follow(marta.page, /^Held posts 2/)
+  await follow(marta.page, /^Held posts 3/)
   await sees(marta.page, "Visit my casino")
   await isAccessible(marta.page)
-  for (const [text, name] of [["Rooks nest", "Approve"], ["Visit my", "Reject"]] as const) {
+  for (const [text, name] of [["Behind the", "Approve"], ["Rooks nest", "Approve"], ["Visit my", "Reject"]] as const) {
     const card = marta.page.locator("article", { hasText: text })
     await card.getByRole("button", { name }).click()
     await confirm(marta.page, name)
@@ -48,9 +61,26 @@ it("a moderator adds rules, and decides about the posts that they hold", async (
   }
   await sees(marta.page, "No posts are waiting")
 
+  await marta.page.goto("/admin/log")
+  await sees(marta.page, 'rejected a held post by @sam · Held for: "casino"')
+
+  await page.goto("/drafts")
+  const failed = held.filter({ hasText: "Behind the casino" })
+  await failed.getByText("Not published").waitFor()
+  assert.deepStrictEqual(await failed.getByRole("button").allInnerTexts(), ["Delete"])
+
   await page.goto("/notifications")
-  await sees(page, "A moderator rejected your post")
+  for (
+    const [title, text] of [
+      ["A moderator rejected your post", "Visit my casino"],
+      ["Your post was not published", "Behind the casino"],
+      ["Your post was not published", "The post that it replies to was deleted."],
+      ["A moderator approved your post", "Rooks nest on the casino"]
+    ] as const
+  ) await page.locator(".notification", { hasText: title }).getByText(text).waitFor()
+  assert.strictEqual(await page.getByText("A moderator approved your post").count(), 1)
   await follow(page, "A moderator approved your post")
+  await page.waitForURL(/\/@sam\/\d+$/)
   await postWith(page, "Rooks nest on the casino").waitFor()
   await Promise.all([close(), marta.close()])
 }, 180_000)

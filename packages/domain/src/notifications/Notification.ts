@@ -51,7 +51,8 @@ export const descriptions = {
   "group.moderator": { number: 28, ...inGroup },
   "account.rename": { number: 29, ...fromStaff, entity: "username_change" },
   "review.pending": { number: 30, ...ofOwnPost },
-  "review.approval": { number: 31, ...ofOwnPost, isAlwaysShown: true },
+  /** Once the post is published, it is about that post, and has no subject. */
+  "review.approval": { number: 31, ...ofOwnPost },
   "review.rejection": { number: 32, ...ofOwnPost }
 } as const satisfies Record<string, Description>
 

@@ -360,7 +360,7 @@ export const ar: Texts = {
     "review.pending": "منشورك بانتظار موافقة مشرف",
     "review.approval": "وافق مشرف على منشورك",
     "review.rejection": "رفض مشرف منشورك",
-    "scheduled_status.failure": "لم يُنشر منشورك المجدول",
+    "scheduled_status.failure": "لم يُنشر منشورك",
     "app.message": (name) => `إشعار من ${name}`
   },
 

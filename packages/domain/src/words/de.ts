@@ -383,7 +383,7 @@ export const de: Texts = {
     "review.pending": "Dein Beitrag wartet auf die Freigabe durch die Moderation",
     "review.approval": "Die Moderation hat deinen Beitrag freigegeben",
     "review.rejection": "Die Moderation hat deinen Beitrag abgelehnt",
-    "scheduled_status.failure": "Dein geplanter Beitrag wurde nicht veröffentlicht",
+    "scheduled_status.failure": "Dein Beitrag wurde nicht veröffentlicht",
     "app.message": (name) => `Mitteilung von ${name}`
   },
 

@@ -403,7 +403,7 @@ export const en = {
     "review.pending": "Your post is waiting for a moderator’s approval",
     "review.approval": "A moderator approved your post",
     "review.rejection": "A moderator rejected your post",
-    "scheduled_status.failure": "Your scheduled post was not published",
+    "scheduled_status.failure": "Your post was not published",
     "app.message": (name: string) => `Message from ${name}`
   },
 

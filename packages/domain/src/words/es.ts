@@ -380,7 +380,7 @@ export const es: Texts = {
     "review.pending": "Tu publicación espera la aprobación de un moderador",
     "review.approval": "Un moderador aprobó tu publicación",
     "review.rejection": "Un moderador rechazó tu publicación",
-    "scheduled_status.failure": "Tu publicación programada no se publicó",
+    "scheduled_status.failure": "No se pudo publicar tu publicación",
     "app.message": (name) => `Aviso de ${name}`
   },
 

@@ -377,7 +377,7 @@ export const ja: Texts = {
     "review.pending": "あなたの投稿はモデレーターの承認待ちです",
     "review.approval": "モデレーターがあなたの投稿を承認しました",
     "review.rejection": "モデレーターがあなたの投稿を却下しました",
-    "scheduled_status.failure": "予約した投稿は公開されませんでした",
+    "scheduled_status.failure": "あなたの投稿は公開されませんでした",
     "app.message": (name) => `${name}からのお知らせ`
   },
 

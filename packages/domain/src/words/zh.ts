@@ -346,7 +346,7 @@ export const zh: Texts = {
     "review.pending": "你的帖子正在等待版主审核",
     "review.approval": "版主已通过你的帖子",
     "review.rejection": "版主已驳回你的帖子",
-    "scheduled_status.failure": "你的定时帖子未能发布",
+    "scheduled_status.failure": "你的帖子未能发布",
     "app.message": (name) => `来自 ${name} 的通知`
   },
 

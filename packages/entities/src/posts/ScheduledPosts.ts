@@ -111,12 +111,12 @@ const publish = (
   loadJudge: LoadJudge,
   post: DuePost
 ) => {
-  const { account, id, lateMillis } = post
+  const { account, approvedKey, id, lateMillis } = post
   return attempt(send, store, threadRefuses, loadJudge, post).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
       onSuccess: (outcome) => {
-        if (outcome === "published") return Effect.as(store.complete(id), "published")
+        if (outcome === "published") return Effect.as(store.complete(id, typeof approvedKey === "string"), "published")
         if (typeof outcome === "object") return Effect.as(store.hold(account, id, outcome.keywords), "refused")
         return outcome === "unreachable" && lateMillis < unreachableMillisMax
           ? Effect.as(store.postpone(id, unreachableRetryMillis), "retried")

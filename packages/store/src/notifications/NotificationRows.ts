@@ -123,6 +123,7 @@ const alwaysShown = Notification.kindsWith("isAlwaysShown").map(Notification.num
  */
 const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string => `CASE
   WHEN n.kind IN (${alwaysShown}) THEN true
+  WHEN n.kind = ${Notification.numberOf("review.approval")} THEN n.object < 0 OR ${objectCondition}
   WHEN n.kind = ${Notification.numberOf("admin.appeal")}
     THEN shows_staff_notification(n.account, ${Notification.numberOf("admin.sign_up")}::smallint, 0, n.from_account)
   WHEN n.kind IN (${Notification.unpublishedKinds.map(Notification.numberOf).join(", ")})

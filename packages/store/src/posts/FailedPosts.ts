@@ -13,7 +13,10 @@ import { isFree } from "../media/PublishMedia.ts"
 
 const kind = numberOf("scheduled_status.failure")
 
-/** Ends the attempts for the rows of `scheduled_posts` that match, and keeps their pictures for them. */
+/**
+ * Ends the attempts for the rows of `scheduled_posts` that match, and keeps their pictures for them. The failure replaces
+ * the notification of an approval.
+ */
 export const fail = (
   sql: SqlClient.SqlClient,
   which: Statement.Fragment,
@@ -26,6 +29,9 @@ export const fail = (
     ), kept AS (
       UPDATE media m SET state = ${states.scheduled}, expires_at = NULL FROM failed
       WHERE m.id = ANY(failed.media) AND ${sql.literal(isFree)}
+    ), outdated AS (
+      DELETE FROM notifications n USING failed
+      WHERE n.account = failed.account AND n.kind = ${numberOf("review.approval")}::smallint AND n.object = -failed.id
     )
     SELECT 1 FROM failed, notify_about(ARRAY[failed.account], ${kind}::int, failed.id, failed.account, NULL)`)
 

@@ -374,8 +374,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     untilNext: runners.untilNext,
     /** Claims posts that are due, for `claimMillis`. Afterwards another runner may try them. */
     claim: (limit: number, claimMillis: number): Sql<ReadonlyArray<DuePost>> => runners.claim(limit, claimMillis),
-    /** Deletes a post that is published. */
-    complete: (id: bigint) => Effect.asVoid(runners.complete(id)),
+    /** Deletes a post that is published. The author of an approved post is notified. */
+    complete: (id: bigint, isApproved: boolean = false) =>
+      Effect.asVoid(Effect.andThen(isApproved ? HeldPosts.announce(sql, id) : Effect.void, runners.complete(id))),
     /** Tries a post again after `millis`. */
     retry: (id: bigint, millis: number) => Effect.asVoid(runners.retry(id, millis)),
     /** Like `retry`, for a post that was not sent. Until the next attempt, its author can change or delete it. */

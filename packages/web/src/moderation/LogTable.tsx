@@ -7,9 +7,13 @@ import { Time } from "../parts/Time.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { log } from "../words/en/log.ts"
+import { reports } from "../words/en/reports.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { useWords } from "../words/Words.ts"
 import { moderationOf } from "./Texts.ts"
+
+/** Without a label, the keywords would read like the text of the post. */
+const HeldFor = (): ReactNode => <span className="quiet">· {useTexts("reports", reports).held.keywords}{" "}</span>
 
 const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const texts = moderationOf(useWords())
@@ -30,6 +34,7 @@ const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
         {Object.hasOwn(sentences, entry.action)
           ? sentences[entry.action as ModerationAction](by)
           : `${by} ${entry.action}`} {entry.accountId !== null && !isDeletion && target}{" "}
+        {["approve_post", "reject_post"].includes(entry.action) && <HeldFor />}
         {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
       </td>
       <td className="quiet">{entry.reason !== "" && <bdi>{entry.reason}</bdi>}</td>

@@ -9,20 +9,17 @@ import { wasDeleted } from "../api/Cache.ts"
 import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Name } from "../community/CustomEmoji.tsx"
-import { useFilter } from "../filters/Contexts.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { Sentence } from "../parts/Sentence.tsx"
 import { Time } from "../parts/Time.tsx"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
-import { directionOf } from "../posts/Direction.ts"
-import { excerpt } from "../posts/PlainText.ts"
 import { PostView } from "../posts/PostView.tsx"
-import { textlessLabel } from "../posts/Textless.ts"
 import { ReactionEmoji } from "../reactions/ReactionChips.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
+import { Excerpt, usePost } from "./Excerpt.tsx"
 import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import type { Group, Kind } from "./Groups.ts"
 import { ImportantRow } from "./ImportantRow.tsx"
@@ -43,9 +40,6 @@ const icons: Readonly<Record<Kind, IconName>> = {
   quoted_update: "pencil"
 }
 
-/** Most characters of a post. */
-const excerptMax = 200
-
 /** Most pictures in a row. */
 const facesMax = 7
 
@@ -64,22 +58,6 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
     ? link
     : <Sentence text={(name) => notifiedOf(words).whoAndOthers(name, group.count - 1)}>{link}</Sentence>
 }
-
-/** The beginning of a post. What a filter or a content warning covers stays covered. */
-const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
-  const words = useWords()
-  const text = useFilter(post) ??
-    (post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words))
-  const lang = post.language ?? undefined
-  return <a className="notification-post" href={pathOfPost(post)} dir={directionOf(text)} lang={lang}>{text}</a>
-}
-
-const usePost = (group: Group): Post | undefined =>
-  useQuery({
-    ...postQuery(useApi(), group.postId ?? ""),
-    enabled: () => group.postId !== undefined && !wasDeleted({ id: group.postId }),
-    staleTime: Infinity
-  }).data
 
 const Faces = ({ people }: Pick<Group, "people">): ReactNode =>
   people.slice(0, facesMax).map((person) => (
@@ -193,7 +171,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
     </span>
   )
   if (group.appMessage) return <AppMessageRow message={group.appMessage} at={group.at}>{mark}</AppMessageRow>
-  if (isOfUnpublished(group.kind)) return <UnpublishedRow kind={group.kind} at={group.at}>{mark}</UnpublishedRow>
+  if (isOfUnpublished(group.kind)) return <UnpublishedRow kind={group.kind} group={group}>{mark}</UnpublishedRow>
   if (isOfGroup(group)) return <GroupEventRow event={group} who={<Who group={group} />}>{mark}</GroupEventRow>
   if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
   if (showsPost.has(group.kind)) return <PostRow group={group}>{mark}</PostRow>

@@ -68,7 +68,6 @@ export const pathOf = (about: About): string => {
   if (type === "follow_request") return "/follow-requests"
   if (type === "admin.appeal") return "/admin/appeals"
   if (sanction && sanction.target_account.group !== true) return "/settings/sanctions"
-  if (type === "review.approval") return `/@${account.acct}`
   if (isOfUnpublished(type)) return "/drafts"
   return type === "follow" ? `/@${account.acct}` : "/notifications"
 }

@@ -54,6 +54,7 @@ export const load = (
     return ({ emoji, isImportant, kind, subject = 0n }: About) => {
       if (isImportant) return { important: true } satisfies Partial<Notification>
       if (!has(kind, "entity")) return ReactionJson.ofLike(emoji, subjects.addresses)
+      if (kind === "review.approval" && subject === 0n) return {}
       const entity = found.get(kind)?.get(subject)
       return entity && { [descriptions[kind].entity]: entity }
     }

@@ -40,7 +40,7 @@ const bodyMax = 140
 /** What a content warning or a filter covers stays covered on the lock screen. */
 const bodyOf = ({ account, app_message: message, report, status, type }: Shown): string => {
   if (message !== undefined) return message.text
-  if (type === "moderation_warning" || isOfUnpublished(type)) return ""
+  if (type === "moderation_warning" || (isOfUnpublished(type) && !status)) return ""
   if (report !== undefined) return report.target_account === null ? "" : `@${report.target_account.acct}`
   if (status === null) return `@${account.acct}`
   return coveringFilter(status, "notifications") ?? (status.spoiler_text || PlainText.ofHtml(status.content))

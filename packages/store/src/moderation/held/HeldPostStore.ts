@@ -40,18 +40,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const decide = Effect.fnUntraced(function*(id: bigint, decision: Decision, audit: ModerationLog.AuditInfo) {
     const isApproved = decision === "approved"
     // The time also starts the days for which a rejected post is kept.
-    const [row] = yield* sql<Row>`
+    const [row] = yield* sql<Row & { isLater: boolean }>`
       UPDATE scheduled_posts s SET review = ${decision}, scheduled_at = greatest(scheduled_at, now()),
         attempt_at = CASE WHEN ${isApproved}::boolean THEN greatest(scheduled_at, now()) END
-      WHERE review_id = ${id} AND ${queued} RETURNING ${columns}`
+      WHERE review_id = ${id} AND ${queued} RETURNING ${columns}, scheduled_at > now() AS "isLater"`
     if (row === undefined) return false
-    const { account, keywords, scheduledId } = row
+    const { account, isLater, keywords, scheduledId } = row
     yield* sql`
       DELETE FROM notifications
       WHERE account = ${account} AND kind = ${numberOf("review.pending")}::smallint AND object = ${-scheduledId}`
     const kind = numberOf(isApproved ? "review.approval" : "review.rejection")
-    yield* sql`
-      SELECT 1 FROM notify_about(ARRAY[${account}::bigint], ${kind}::int, ${scheduledId}::bigint, ${account}::bigint, NULL)`
+    // The author of a post that is due now hears once, when the post is published or has failed.
+    if (!isApproved || isLater) {
+      yield* sql`
+        SELECT 1 FROM notify_about(ARRAY[${account}::bigint], ${kind}::int, ${scheduledId}::bigint, ${account}::bigint, NULL)`
+    }
     yield* ModerationLog.record(sql, audit, isApproved ? "approve_post" : "reject_post", { account, subject: keywords })
     return true
   })

@@ -42,3 +42,24 @@ export const hold = (sql: SqlClient.SqlClient, id: bigint, keywords: string): Sq
     SELECT 1 FROM held, notify_about(ARRAY[held.account], ${
       numberOf("review.pending")
     }::int, held.id, held.account, NULL)`)
+
+const approval = numberOf("review.approval")
+
+/**
+ * Tells the author that the approved row `id` is published. If the author was told of the approval before the post was
+ * due, that notification gets the post instead. A repeat does nothing.
+ */
+export const announce = (sql: SqlClient.SqlClient, id: bigint): Sql<void> =>
+  Effect.asVoid(sql`
+    WITH published AS (
+      SELECT s.account, k.post_id FROM scheduled_posts s JOIN write_keys k ON k.account = s.account AND k.key = s.request_key
+      WHERE s.id = ${id}
+        AND NOT ${
+          sql.literal(hasRow("notifications", `account = s.account AND kind = ${approval} AND object = k.post_id`))
+        }
+    ), told AS (
+      UPDATE notifications n SET object = p.post_id FROM published p
+      WHERE n.account = p.account AND n.kind = ${approval}::smallint AND n.object = ${-id} RETURNING 1
+    )
+    SELECT 1 FROM published p,
+      notify_about(ARRAY(SELECT p.account WHERE NOT EXISTS (SELECT FROM told)), ${approval}::int, -p.post_id, p.account, NULL)`)

@@ -39,7 +39,7 @@ export const notified: AreaTexts["notified"] = {
     "review.approval": "وافق مشرف على منشورك",
     "review.rejection": "رفض مشرف منشورك"
   },
-  notPublished: "لم يُنشر منشورك المجدول",
+  notPublished: "لم يُنشر منشورك",
   failure: {
     kept: "لم يُنشر. سيُحذف بعد 30 يومًا من موعده ما لم تختر موعدًا جديدًا.",
     account_locked: "كان حسابك مجمّدًا أو موقوفًا.",

@@ -26,7 +26,7 @@ export const notified = {
     "review.approval": "Die Moderation hat deinen Beitrag freigegeben",
     "review.rejection": "Die Moderation hat deinen Beitrag abgelehnt"
   },
-  notPublished: "Dein geplanter Beitrag wurde nicht veröffentlicht",
+  notPublished: "Dein Beitrag wurde nicht veröffentlicht",
   failure: {
     kept: "Nicht veröffentlicht. Der Beitrag wird 30 Tage nach seinem Termin gelöscht, wenn du keinen neuen wählst.",
     account_locked: "Dein Konto war eingefroren oder gesperrt.",

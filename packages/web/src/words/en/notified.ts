@@ -31,7 +31,7 @@ export const notified = {
     "review.approval": "A moderator approved your post",
     "review.rejection": "A moderator rejected your post"
   },
-  notPublished: "Your scheduled post was not published",
+  notPublished: "Your post was not published",
   failure: {
     kept: "Not published. It is deleted 30 days after its time, unless you choose a new time.",
     account_locked: "Your account was frozen or suspended.",

@@ -26,7 +26,7 @@ export const notified = {
     "review.approval": "Un moderador aprobó tu publicación",
     "review.rejection": "Un moderador rechazó tu publicación"
   },
-  notPublished: "Tu publicación programada no se publicó",
+  notPublished: "No se pudo publicar tu publicación",
   failure: {
     kept: "No se publicó. Se eliminará 30 días después de su fecha, salvo que elijas otra.",
     account_locked: "Tu cuenta estaba congelada o suspendida.",

@@ -27,7 +27,7 @@ export const notified: AreaTexts["notified"] = {
     "review.approval": "モデレーターがあなたの投稿を承認しました",
     "review.rejection": "モデレーターがあなたの投稿を却下しました"
   },
-  notPublished: "予約した投稿は公開されませんでした",
+  notPublished: "あなたの投稿は公開されませんでした",
   failure: {
     kept: "公開されませんでした。日時を変更しない場合、予定日時の30日後に削除されます。",
     account_locked: "アカウントが凍結または停止されていました。",

@@ -26,7 +26,7 @@ export const notified: AreaTexts["notified"] = {
     "review.approval": "版主已通过你的帖子",
     "review.rejection": "版主已驳回你的帖子"
   },
-  notPublished: "你的定时帖子未能发布",
+  notPublished: "你的帖子未能发布",
   failure: {
     kept: "未能发布。如果不选择新的时间，帖子将在原定时间的30天后删除。",
     account_locked: "你的账号当时已被冻结或封禁。",

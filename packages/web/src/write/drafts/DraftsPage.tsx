@@ -5,6 +5,7 @@ import { useApi } from "../../api/ApiContext.ts"
 import { visibilityOf } from "../../audience/Visibility.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { pathOfChat } from "../../conversations/Chats.ts"
+import { peopleQuery } from "../../conversations/People.ts"
 import * as Uploads from "../../media/Uploads.ts"
 import { notifiedOf } from "../../notifications/Texts.ts"
 import { ask } from "../../parts/Ask.tsx"
@@ -61,12 +62,7 @@ const Row = ({ audience, children, note, pictures, problem, text, title }: RowPr
 /** A chat's address has the names that its people have now. */
 const ChatLink = ({ ids }: { readonly ids: ReadonlyArray<string> }): ReactNode => {
   const words = useWords().write
-  const api = useApi()
-  const { data: people, isError, refetch } = useQuery({
-    queryKey: ["people-of-draft", ids],
-    queryFn: async () => await api.v1.accounts.fetch({ id: ids }),
-    staleTime: 0
-  })
+  const { data: people, isError, refetch } = useQuery(peopleQuery(useApi(), ids))
   if (people === undefined) return isError && <Failed onRetry={() => void refetch()} />
   // Without one of its people, it would be another chat.
   return people.length === ids.length && <a className="button" href={pathOfChat(people)}>{words.continue}</a>
@@ -149,14 +145,27 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
   )
 }
 
+/** A keyword rule has held the post, and it is not on its way to being published. */
+const isHeld = ({ failure, review }: ScheduledPost): boolean =>
+  review !== undefined && (review !== "approved" || failure !== undefined)
+
+/** No other time can help. Only an edit mends an attachment or a text, and a reviewed post cannot be edited. */
+const hasFailedForGood = ({ failure, review }: ScheduledPost): boolean =>
+  failure?.code === "parent_deleted" ||
+  (review !== undefined && (failure?.code === "attachment_gone" || failure?.code === "unclear_audience"))
+
 const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => {
   const locale = useLocale()
   const { code, words: { write: words } } = locale
   const texts = useTexts("drafts", draftTexts)
   const api = useApi()
+  const now = useNow()
   const [isOpen, setOpen] = useState(false)
   const reasons = notifiedOf(locale.words).failure
   const { failure, id, media_attachments: media, params, review, scheduled_at: at } = post
+  const isFinal = hasFailedForGood(post)
+  // Unless its author has chosen a later one, the time of a held post is that of the hold or the decision.
+  const hasTime = !isHeld(post) || Date.parse(at) > now
   const target = new URLSearchParams({
     ...(params.in_reply_to_id === null ? {} : { reply: params.in_reply_to_id }),
     scheduled: id
@@ -171,13 +180,15 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
     <Row
       title={
         <>
-          <time dateTime={at}>{Times.full(Date.parse(at), code)}</time>{" "}
-          {review && <span className="tag">{texts.review[review]}</span>}
+          {hasTime && <time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}{" "}
+          {review && <span className="tag">{texts.review[failure ? "failed" : review]}</span>}
         </>
       }
-      audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: visibilityOf(params) }} />}
+      audience={!isHeld(post) && (
+        <DraftAudience draft={{ ...empty, group: params.group_id, visibility: visibilityOf(params) }} />
+      )}
       note={review && review !== "approved" ? texts.reviewHint[review] : undefined}
-      problem={failure && `${reasons[failure.code]} ${reasons.kept}`}
+      problem={failure && `${reasons[failure.code]} ${isFinal ? texts.reviewHint.rejected : reasons.kept}`}
       text={params.spoiler_text || params.text}
       pictures={media.map((one) => ({ id: one.id, url: one.preview_url }))}
     >
@@ -186,7 +197,7 @@ const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => 
         : (
           <>
             {review === undefined && <a className="button" href={`/write?${target}`}>{words.edit}</a>}
-            {(review === undefined || review === "approved") && (
+            {(review === undefined || review === "approved") && !isFinal && (
               <button type="button" className="button" onClick={() => setOpen(true)}>{texts.changeTime}</button>
             )}
             <button type="button" className="button button-danger" onClick={cancel}>{words.delete}</button>
@@ -201,20 +212,30 @@ const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
   const texts = useTexts("drafts", draftTexts)
   const query = scheduledQuery(me.token)
   const { data, isError, refetch } = useQuery(query)
+  const held = data?.filter(isHeld) ?? []
+  const scheduled = data?.filter((post) => !isHeld(post))
   return (
-    <section>
-      <h2 className="section-title">{words.scheduled}</h2>
-      {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
-      {data?.length === 0 && (
-        <Empty title={texts.scheduledEmpty}>
-          <p>{texts.scheduledEmptyHint}</p>
-          <NextStep to="write" />
-        </Empty>
+    <>
+      {held.length > 0 && (
+        <section>
+          <h2 className="section-title">{texts.heldTitle}</h2>
+          <ul>{held.map((post) => <ScheduledRow key={post.id} post={post} />)}</ul>
+        </section>
       )}
-      <ul>
-        {data?.map((post) => <ScheduledRow key={post.id} post={post} />)}
-      </ul>
-    </section>
+      <section>
+        <h2 className="section-title">{words.scheduled}</h2>
+        {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
+        {scheduled?.length === 0 && (
+          <Empty title={texts.scheduledEmpty}>
+            <p>{texts.scheduledEmptyHint}</p>
+            <NextStep to="write" />
+          </Empty>
+        )}
+        <ul>
+          {scheduled?.map((post) => <ScheduledRow key={post.id} post={post} />)}
+        </ul>
+      </section>
+    </>
   )
 }
 

@@ -42,7 +42,7 @@ type NewRule = Omit<Keywords.Rule, "id">
 const problemWith = (rule: NewRule) => (others: ReadonlyArray<NewRule>): string | undefined => {
   const folded = Filters.textOf([rule.keyword])
   if (others.some(({ keyword, wholeWord }) => wholeWord === rule.wholeWord && Filters.textOf([keyword]) === folded)) {
-    return "Keyword has a rule already"
+    return "Keyword has a rule already. To change what the rule does, remove it and add the keyword again"
   }
   if (others.length >= Filters.keywordsMax) return `There can be at most ${Filters.keywordsMax} keywords`
   const size = [rule, ...others].reduce((sum, one) => sum + Filters.sizeOf({ ...one, id: "" }), 0)

@@ -171,6 +171,13 @@ test(
       null
     ]])
     assert.deepStrictEqual([yield* mona.count, yield* ann.unpublished, yield* ann.told], [0, [], ["review.approval"]])
+    const approvals = ann.ok("GET v1/notifications?types[]=review.approval")
+    assert.deepStrictEqual((yield* approvals).map(({ status }) => status?.id), [repeat.id])
+    yield* ann.ok(`DELETE v1/statuses/${repeat.id}`)
+    assert.deepStrictEqual(
+      [yield* approvals, (yield* ann.ok("GET v1/notifications/unread_count?types[]=review.approval")).count],
+      [[], 0]
+    )
     const log = yield* mona.ok("GET x/admin/log")
     assert.deepStrictEqual(log.map(({ action }) => action), ["approve_post", "add_refuse_keyword", "add_hold_keyword"])
   }
@@ -215,6 +222,8 @@ test(
     yield* mona.ok(`POST ${reply.path}/approve`)
     yield* published
     assert.strictEqual((yield* ann.ok(`GET ${reply.own}`)).failure.code, "parent_deleted")
+    assert.deepStrictEqual(yield* ann.told, ["review.rejection"])
+    assert.lengthOf(yield* ann.ok("GET v1/notifications?types[]=scheduled_status.failure"), 1)
 
     const overtaken = yield* hold({ status: "casino 4" }, "key")
     for (const { id } of rules) yield* mona.ok(`DELETE x/admin/keywords/${id}`)
@@ -249,6 +258,26 @@ test(
     const path = `v1/scheduled_statuses/${approved.id}`
     assert.strictEqual(yield* ann.tries(`PUT ${path}`, { status: "unread" }), "422 reviewed_post")
     assert.strictEqual(yield* ann.tries(`PUT ${path}`, { scheduled_at: "2099-01-01T00:00:00Z" }), "200")
+  }
+)
+
+test(
+  "an early approval gets its post when that is published, and gives way to a failure",
+  function*({ ann, bob, mona, published, sql }) {
+    yield* mona.addRules
+    const parent = yield* bob.ok("POST v1/statuses", { status: "where?" })
+    for (const json of [{ external_id: "7" }, { in_reply_to_id: parent.id }]) {
+      assert.strictEqual(yield* ann.writes({ status: "casino", scheduled_at: tomorrow, ...json }), held)
+    }
+    for (const { id } of yield* mona.waiting) yield* mona.ok(`POST ${queue}/${id}/approve`)
+    const approvals = ann.ok("GET v1/notifications?types[]=review.approval")
+    const early = yield* approvals
+    assert.sameMembers(early.map((one) => one.scheduled_status.id), (yield* ann.unpublished).map(({ id }) => id))
+    yield* bob.ok(`DELETE v1/statuses/${parent.id}`)
+    yield* sql`UPDATE scheduled_posts SET scheduled_at = now(), attempt_at = now()`
+    yield* published
+    const [post] = yield* eventually(ann.posts, (list) => list.length > 0)
+    assert.deepStrictEqual((yield* approvals).map(({ id, status }) => [id, status?.id]), [[early[0].id, post.id]])
   }
 )
 

@@ -7,7 +7,8 @@ export const drafts = {
   draftsEmpty: "لا توجد مسودات",
   draftsEmptyHint: "ما لم يكتمل يبقى هنا، في هذا المتصفح.",
   draftsTitle: "المسودات والمنشورات المجدولة",
-  review: { pending: "بانتظار الموافقة", approved: "تمت الموافقة", rejected: "مرفوض" },
+  heldTitle: "المنشورات المحجوزة",
+  review: { pending: "بانتظار الموافقة", approved: "تمت الموافقة", rejected: "مرفوض", failed: "لم يُنشر" },
   reviewHint: {
     pending: "لا يرى هذا المنشور إلا أنت والمشرفون. يُحذف إن لم يُبتّ فيه خلال 30 يومًا.",
     rejected: "لن يُنشر هذا المنشور، ويُحذف بعد 30 يومًا."

@@ -8,7 +8,13 @@ export const drafts = {
   draftsEmpty: "Keine Entwürfe",
   draftsEmptyHint: "Was du nicht fertig schreibst, bleibt hier, in diesem Browser.",
   draftsTitle: "Entwürfe und geplante Beiträge",
-  review: { pending: "Wartet auf Freigabe", approved: "Freigegeben", rejected: "Abgelehnt" },
+  heldTitle: "Zurückgehaltene Beiträge",
+  review: {
+    pending: "Wartet auf Freigabe",
+    approved: "Freigegeben",
+    rejected: "Abgelehnt",
+    failed: "Nicht veröffentlicht"
+  },
   reviewHint: {
     pending:
       "Nur du und die Moderation sehen diesen Beitrag. Entscheidet niemand innerhalb von 30 Tagen, wird er gelöscht.",

@@ -7,7 +7,8 @@ export const drafts = {
   draftsEmpty: "No drafts",
   draftsEmptyHint: "Unfinished posts are saved here, in this browser.",
   draftsTitle: "Drafts and scheduled posts",
-  review: { pending: "Waiting for approval", approved: "Approved", rejected: "Rejected" },
+  heldTitle: "Held posts",
+  review: { pending: "Waiting for approval", approved: "Approved", rejected: "Rejected", failed: "Not published" },
   reviewHint: {
     pending: "Only you and the moderators can see this post. If nobody decides within 30 days, it is deleted.",
     rejected: "This post won’t be published. It is deleted after 30 days."

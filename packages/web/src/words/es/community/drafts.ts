@@ -8,7 +8,8 @@ export const drafts = {
   draftsEmpty: "No hay borradores",
   draftsEmptyHint: "Lo que no termines se queda aquí, en este navegador.",
   draftsTitle: "Borradores y programadas",
-  review: { pending: "Pendiente de aprobación", approved: "Aprobada", rejected: "Rechazada" },
+  heldTitle: "Publicaciones retenidas",
+  review: { pending: "Pendiente de aprobación", approved: "Aprobada", rejected: "Rechazada", failed: "No publicada" },
   reviewHint: {
     pending: "Solo tú y los moderadores podéis verla. Si nadie decide en 30 días, se elimina.",
     rejected: "No se publicará. Se elimina a los 30 días."

@@ -7,7 +7,8 @@ export const drafts = {
   draftsEmpty: "下書きはありません",
   draftsEmptyHint: "書きかけの投稿は、このブラウザーに保存されます。",
   draftsTitle: "下書きと予約投稿",
-  review: { pending: "承認待ち", approved: "承認済み", rejected: "却下" },
+  heldTitle: "保留された投稿",
+  review: { pending: "承認待ち", approved: "承認済み", rejected: "却下", failed: "公開されませんでした" },
   reviewHint: {
     pending: "この投稿はあなたとモデレーターにだけ表示されます。30日以内に判断されない場合は削除されます。",
     rejected: "この投稿は公開されません。30日後に削除されます。"

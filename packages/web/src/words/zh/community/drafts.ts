@@ -7,7 +7,8 @@ export const drafts = {
   draftsEmpty: "没有草稿",
   draftsEmptyHint: "没写完的帖子会保存在此浏览器中。",
   draftsTitle: "草稿和定时帖子",
-  review: { pending: "等待审核", approved: "已通过", rejected: "已驳回" },
+  heldTitle: "送审的帖子",
+  review: { pending: "等待审核", approved: "已通过", rejected: "已驳回", failed: "未能发布" },
   reviewHint: {
     pending: "只有你和版主能看到这条帖子。30 天内无人处理则会被删除。",
     rejected: "这条帖子不会发布，将在 30 天后删除。"
