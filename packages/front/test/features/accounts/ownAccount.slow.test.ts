@@ -115,6 +115,14 @@ describe("one's own account", () => {
         const browser = makeBrowser(client.base)
         yield* browser.submit(yield* browser.visit("/forgot-password"), { username: "Ada" })
         assert.include((yield* browser.visit(pathIn(yield* nextMail(mails)))).text, "@ann")
+
+        // All such names share one limit, so that renames allow no more mails.
+        yield* sql`
+          INSERT INTO former_usernames (account, username, username_key, redirects)
+          VALUES (${BigInt(ann.id)}, 'eve', 'eve', false)`
+        const form = yield* browser.visit("/forgot-password")
+        const answers = yield* Effect.forEach(["eve", "ada", "eve"], (username) => browser.submit(form, { username }))
+        assert.deepStrictEqual(answers.map(({ status }) => status), [200, 200, 429])
       })
     ))
 

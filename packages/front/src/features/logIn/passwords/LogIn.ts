@@ -1,5 +1,4 @@
 /** Checks a name and a password. Names that do not exist get the same answer after the same time. */
-import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { statusPath } from "@rookery/domain/moderation/Sanctions"
@@ -12,14 +11,13 @@ import * as Proofs from "../../../admission/Proofs.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import { type ApiError, linkRequired, noAccess, oauthError, ssoRequired, withCode } from "../../../http/Errors.ts"
-import * as Secrets from "../../auth/Secrets.ts"
 import * as BackendOnly from "../../membersOnly/BackendOnly.ts"
 import type { Joining } from "../../signUp/Joining.ts"
 import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as SecondFactor from "../factors/SecondFactor.ts"
 import * as Places from "../Places.ts"
 import * as Requirement from "../sso/Requirement.ts"
-import type { LoginThrottle } from "./LoginThrottle.ts"
+import { type LoginThrottle, nameKeyOf } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
 interface Needs extends Pick<Deps, "accounts">, Pick<Requirement.Needs, "ssoProvider"> {
@@ -110,10 +108,10 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const { name, password } = login
     if (login.way === "password grant" && Requirement.providerOf(deps)) return yield* Effect.fail(noPasswordGrant)
     if (name === "" || name.length > loginMax || password.length > passwordMax) return undefined
-    const { isHidden, login: current } = yield* accounts.currentLogin(name)
-    const found = yield* accounts.credentials(current)
+    const current = yield* accounts.currentLogin(name)
+    const found = yield* accounts.credentials(current.login)
     if (deps.joining?.hasNoAccess(login.address) === true) {
-      const [row] = found === undefined || isHidden ? [] : yield* accounts.byIds([found.id])
+      const [row] = found === undefined || current.isHidden ? [] : yield* accounts.byIds([found.id])
       if (row === undefined || Roles.of(row) !== "owner") return yield* Effect.fail(noAccess)
     }
     const places = placesOf(found?.id ?? nobody, login)
@@ -124,7 +122,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const refuse = (reason: string) => Effect.as(record(login, found?.id, reason), undefined)
     const counted = yield* Effect.tapError(
       loginThrottle.take({
-        name: (isHidden ? "before " : "") + Secrets.digest(EmailSpellings.keyOf(current.normalize("NFKC"))),
+        name: nameKeyOf(current),
         network,
         device,
         isNetworkKnown: known.has(places.network)

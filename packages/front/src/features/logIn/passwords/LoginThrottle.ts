@@ -3,16 +3,22 @@
  * that an attacker elsewhere cannot lock out the owner (docs/operations/security.md). Names that do not exist are
  * counted too.
  */
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
 import { type ApiError, tooMany } from "../../../http/Errors.ts"
 import type { FrontLimits } from "../../../Settings.ts"
+import * as Secrets from "../../auth/Secrets.ts"
+
+/**
+ * Stands for the username, the e-mail address, or all former names without a redirect. The three have separate counts,
+ * which hide that they belong to one account. A former name with a redirect counts as the username.
+ */
+export const nameKeyOf = ({ isHidden, login }: { readonly isHidden: boolean; readonly login: string }): string =>
+  (isHidden ? "before " : "") + Secrets.digest(EmailSpellings.keyOf(login.normalize("NFKC")))
 
 export interface LoginAttempt {
-  /**
-   * Stands for the username, the e-mail address, or all former names without a redirect. The three have separate
-   * counts, which hide that they belong to one account. A former name with a redirect counts as the username.
-   */
+  /** From `nameKeyOf`. */
   readonly name: string
   readonly network: string
   /** The device, if the account has logged in from it before. */

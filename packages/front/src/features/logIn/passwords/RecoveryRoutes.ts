@@ -1,7 +1,6 @@
 /**
  * Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator.
  */
-import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { RateLimits } from "@rookery/store/admission/RateLimits"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
@@ -29,6 +28,7 @@ import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as BrowserSession from "../BrowserSession.ts"
 import * as Requirement from "../sso/Requirement.ts"
 import * as StepPages from "../StepPages.ts"
+import { nameKeyOf } from "./LoginThrottle.ts"
 import { hashFor } from "./NewPassword.ts"
 import * as OtherWaysIn from "./OtherWaysIn.ts"
 import * as RecoveryPages from "./RecoveryPages.ts"
@@ -60,10 +60,9 @@ const askForLink = (deps: Needs) => {
   return (request: Request, name: string) =>
     Effect.gen(function*() {
       const used = yield* networks.take(networkOf(request.address()))
-      const key = Secrets.digest(EmailSpellings.keyOf(name.normalize("NFKC")))
-      const usage = used.isAllowed ? yield* names.take(key) : used
+      const usage = used.isAllowed ? yield* names.take(nameKeyOf(yield* deps.accounts.currentLogin(name))) : used
       if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
-      // Nobody looks for the account before the answer, so its time does not tell whether there is one.
+      // Only former names are looked up before the answer, so its time does not tell whether the account exists.
       yield* deps.mails.add({ kind: "recovery", login: name, language: wordsFor(request).language.code })
       deps.mailSender?.wake()
     })
