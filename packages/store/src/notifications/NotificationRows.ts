@@ -123,7 +123,8 @@ const alwaysShown = Notification.kindsWith("isAlwaysShown").map(Notification.num
  */
 const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string => `CASE
   WHEN n.kind IN (${alwaysShown}) THEN true
-  WHEN n.kind = ${Notification.numberOf("review.approval")} THEN n.object < 0 OR ${objectCondition}
+  WHEN n.kind = ${Notification.numberOf("review.approval")}
+    THEN CASE WHEN n.object < 0 THEN ${hasRow("scheduled_posts", "id = -n.object")} ELSE ${objectCondition} END
   WHEN n.kind = ${Notification.numberOf("admin.appeal")}
     THEN shows_staff_notification(n.account, ${Notification.numberOf("admin.sign_up")}::smallint, 0, n.from_account)
   WHEN n.kind IN (${Notification.unpublishedKinds.map(Notification.numberOf).join(", ")})

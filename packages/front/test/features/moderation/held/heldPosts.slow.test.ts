@@ -261,6 +261,15 @@ test(
   }
 )
 
+test("an early approval ends with its deleted post", function*({ ann, mona }) {
+  yield* mona.addRules
+  assert.strictEqual(yield* ann.writes({ status: "casino", scheduled_at: tomorrow }), held)
+  for (const { id } of yield* mona.waiting) yield* mona.ok(`POST ${queue}/${id}/approve`)
+  assert.deepStrictEqual(yield* ann.told, ["review.approval"])
+  for (const { id } of yield* ann.unpublished) yield* ann.ok(`DELETE v1/scheduled_statuses/${id}`)
+  assert.deepStrictEqual(yield* ann.told, [])
+})
+
 test(
   "an early approval gets its post when that is published, and gives way to a failure",
   function*({ ann, bob, mona, published, sql }) {
