@@ -239,10 +239,8 @@ export default function ChatPage({ params, query }: PageProps): ReactNode {
     // Under a dialog, the address is the dialog's.
     if (lacksIds && ids !== undefined && location.pathname === path) setAddress(`${path}?people=${ids}`)
   }, [ids, lacksIds, path])
-  if (known.length > 0 && (isAnyMissing || (ids !== undefined && ids !== known.join("-")))) {
-    return <Renamed ids={known} />
-  }
-  if (isAnyMissing) return <Missing />
+  // A name that exists wins over the ids, since a person who moves to another datacenter gets a new id.
+  if (isAnyMissing) return known.length > 0 ? <Renamed ids={known} /> : <Missing />
   if (accounts.length < names.length) {
     return found.some(({ isError }) => isError)
       ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />

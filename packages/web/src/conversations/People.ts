@@ -2,7 +2,7 @@
 import { queryOptions } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 
-/** It is never kept, since an old name may be somebody else's by now. The answer lacks people who are gone. */
+/** It is never kept, since its names may have changed again. The answer lacks people who are gone. */
 export const peopleQuery = (api: Api, ids: ReadonlyArray<string>) =>
   queryOptions({
     queryKey: ["people-of-chat", ids],
