@@ -132,7 +132,7 @@ const makeOperations = (sql: SqlClient.SqlClient) => operations("StaffStore", {
       int8s(logEntries)
     }) AND action = 'bring_back'`,
   usernamesGivenBy: (logEntries: ReadonlyArray<bigint>) => sql<{ id: bigint; username: string }>`
-    SELECT id, split_part(subject, ' → ', 2) AS username FROM moderation_log
+    SELECT id, split_part(subject, ${" → "}::text, 2) AS username FROM moderation_log
     WHERE id = ANY(${int8s(logEntries)}) AND action = 'rename_account'`,
   rolesGivenBy: (logEntries: ReadonlyArray<bigint>) => RoleWrites.givenBy(sql, logEntries),
   /** For an operator at the terminal, who may also dismiss the last owner. A new owner ends all set-up links. */
