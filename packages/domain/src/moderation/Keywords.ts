@@ -5,10 +5,9 @@ import * as Audience from "../posts/Audience.ts"
 import type { Post } from "../posts/Post.ts"
 import * as TextLength from "../text/TextLength.ts"
 import { commentMax } from "./Moderation.ts"
+import { keywordActions } from "./Reports.ts"
 
-/** `flag` reports a published post. `hold` and `refuse` act before publishing. The database stores these names. */
-export const actions = ["flag", "hold", "refuse"] as const
-export type Action = (typeof actions)[number]
+export type Action = (typeof keywordActions)[number]
 
 /** The states of a post that a rule has held. The database stores these names. */
 export const reviews = ["pending", "approved", "rejected"] as const
@@ -37,7 +36,7 @@ export type Judge = (post: WrittenTexts.Written) => Verdict | undefined
 /** Undefined without rules, so that callers need not load a post's attachments. */
 const judgeOf = (rules: ReadonlyArray<Rule>): Judge | undefined => {
   if (rules.length === 0) return undefined
-  const matcher = Filters.compile(actions.map((action) => ({
+  const matcher = Filters.compile(keywordActions.map((action) => ({
     id: action,
     title: "",
     contexts: [],
@@ -48,7 +47,7 @@ const judgeOf = (rules: ReadonlyArray<Rule>): Judge | undefined => {
   })))
   return (post) => {
     const matches = Filters.matchesOf(matcher, "", WrittenTexts.of(post), 0)
-    const action = actions.findLast((one) => matches.some(({ filter }) => filter.id === one))
+    const action = keywordActions.findLast((one) => matches.some(({ filter }) => filter.id === one))
     const found = new Set(matches.find(({ filter }) => filter.id === action)?.keywords)
     return action && { action, keywords: TextLength.cut([...found].map((one) => `"${one}"`).join(", "), commentMax) }
   }

@@ -19,3 +19,6 @@ const dayMillis = 86_400_000
 /** When the kept content of a report is erased, in milliseconds since 1970. Null while the report is open. */
 export const erasedAt = (resolvedAt: number | null, days: number): number | null =>
   resolvedAt === null ? null : resolvedAt + days * dayMillis
+
+/** `flag` reports a published post. `hold` and `refuse` act before publishing. The database stores these names. */
+export const keywordActions = ["flag", "hold", "refuse"] as const

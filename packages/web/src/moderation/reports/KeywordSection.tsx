@@ -1,6 +1,6 @@
 /** The keyword rules, and for the owner how long reported content is kept. */
 import { keywordMax } from "@rookery/domain/filters/Filters"
-import { actions } from "@rookery/domain/moderation/Keywords"
+import { keywordActions } from "@rookery/domain/moderation/Reports"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Split } from "../../admin/Panel.tsx"
@@ -79,7 +79,7 @@ export default function KeywordSection(): ReactNode {
             </div>
             <fieldset className="field">
               <legend>{texts.keywordAction}</legend>
-              {actions.map((action) => (
+              {keywordActions.map((action) => (
                 <label key={action} className="choice">
                   <input type="radio" name="action" value={action} defaultChecked={action === "flag"} />
                   <span>

@@ -1,6 +1,7 @@
 /** Moderators read and write the keyword rules. They have the limits of one person's filters. */
 import * as Filters from "@rookery/domain/filters/Filters"
-import * as Keywords from "@rookery/domain/moderation/Keywords"
+import type * as Keywords from "@rookery/domain/moderation/Keywords"
+import { keywordActions } from "@rookery/domain/moderation/Reports"
 import type { KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
 import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
@@ -26,7 +27,7 @@ const decode = Input.decoder(
   Schema.Struct({
     keyword: Input.Text,
     whole_word: Input.maybe(Input.Flag),
-    action: Input.maybe(Schema.Literals(Keywords.actions))
+    action: Input.maybe(Schema.Literals(keywordActions))
   })
 )
 

@@ -1,6 +1,6 @@
 /** Describes reports, and what belongs to them. */
-import * as Keywords from "@rookery/domain/moderation/Keywords"
 import { categories } from "@rookery/domain/moderation/Moderation"
+import { keywordActions } from "@rookery/domain/moderation/Reports"
 import {
   about,
   Count,
@@ -90,6 +90,6 @@ export const KeywordRule = entity(
     id: Id,
     keyword: Text,
     whole_word: Flag,
-    action: oneOf(Keywords.actions)
+    action: oneOf(keywordActions)
   })
 )
