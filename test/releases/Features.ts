@@ -377,3 +377,7 @@ export const read = (url: string, probes: Probes) =>
     }
     return answers
   })
+
+/** 0.11 shows a mention of the renamed `joe` with his former name. */
+export const withCurrentNames = (version: Version, shown: object): object =>
+  version === "0.11" ? JSON.parse(JSON.stringify(shown).replaceAll(/\bjoe\b/g, "joseph")) : shown

@@ -195,7 +195,7 @@ describe.each(releases)("what $version stored", (release) => {
         const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
         const schema = yield* onDatabase(yield* TestDatabase.make(empty))(Effect.andThen(migrate, readSchema))
         // Today's answers may have more fields.
-        const whole = { shown, schema, status: 200, moderation }
+        const whole = { shown: Features.withCurrentNames(release.version, shown), schema, status: 200, moderation }
         expect(yield* open(release, { DATA_DIR: dataDir }, stored)).toMatchObject(whole)
 
         const restores = Effect.fnUntraced(function*(...args: ReadonlyArray<string>) {
