@@ -154,6 +154,8 @@ admin     admin:read                         GET    x/storage
 owner     admin:read                         GET    x/sso
 owner     admin:write                        PUT    x/sso
 owner     admin:write                        DELETE x/sso
+owner     admin:write                        PATCH  x/sso
+owner     admin:read                         GET    x/sso/lockouts
 owner     admin:read                         GET    x/webhooks
 owner     admin:write                        POST   x/webhooks
 owner     admin:read                         GET    x/webhooks/:id
