@@ -13,7 +13,7 @@ import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
 import { history } from "../archive/History.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
-import { newestFirst, peopleBy } from "../db/Paging.ts"
+import { newestFirst, pageBy, peopleBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
@@ -156,21 +156,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           idsOf
         ),
       /**
-       * The same for one group, and an author of this datacenter. The index `posts_own_in_group` has just these rows. The
+       * A page of the posts that an author of this datacenter has in a group. The index `posts_own_in_group` has just these rows. The
        * group's id is no lower bound, since imported posts can be older than their group.
        */
-      ofAuthorInGroup: (
-        author: AccountId,
-        group: AccountId,
-        before: bigint,
-        limit: number
-      ): Sql<ReadonlyArray<PostId>> =>
+      ofAuthorInGroup: (author: AccountId, group: AccountId, query: CursorQuery): Sql<ReadonlyArray<PostId>> =>
         Effect.map(
           sql<{ id: PostId }>`
             SELECT id FROM posts p
-            WHERE author = ${author} AND ${sql.literal(groupOf("p"))} = ${group} AND id < ${before}
-              AND deleted_at IS NULL AND ${sql.literal(isOwnRow)} ORDER BY id DESC LIMIT ${limit}`,
-          idsOf
+            WHERE author = ${author} AND ${sql.literal(groupOf("p"))} = ${group}
+              AND deleted_at IS NULL AND ${sql.literal(isOwnRow)} AND ${pageBy(sql, "id", query)}`,
+          (rows) => idsOf(newestFirst(query, rows))
         ),
       /** Returns the ids of deleted posts among `ids`. With it, callers can tell deleted posts from unknown ones. */
       deletedAmong: (ids: ReadonlyArray<PostId>): Sql<ReadonlyArray<PostId>> =>

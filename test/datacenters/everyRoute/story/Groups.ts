@@ -1,6 +1,6 @@
 /** Groups whose owner, moderators and members are in different cells. */
 import type { Json } from "../Answers.ts"
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, idOf, post, upload } from "./Cast.ts"
 
 export const publicGroup = async ({ ann, bob, cat, dan, eve, members, servers, settle, staff, visitors }: Cast) => {
@@ -96,7 +96,7 @@ export const privateGroup = async ({ ann, bob, cat, dan, eve, fay, members, serv
     await ann(`GET ${read}`)
   }
   await bob(`GET ${path}/timeline`, undefined, refused)
-  await eve(`GET ${path}/own_statuses?limit=2&max_id=9223372036854775807`)
+  await eve.vary(`${path}/own_statuses`, paging)
   await bob(`GET v1/statuses/${secret.id}`, undefined, refused)
   await members(`GET ${path}`)
   await servers.run("search-index")

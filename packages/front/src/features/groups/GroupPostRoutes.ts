@@ -1,7 +1,6 @@
 /** The timeline of a group, and what its moderators do with posts and with reports about them. */
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
@@ -31,7 +30,7 @@ interface Needs extends AccountTimelineRoutes.Needs, PostChanges.Needs, Pick<Dep
 }
 
 const decodeReports = Input.decoder(Schema.Struct({ resolved: Input.maybe(Input.Flag), ...Input.Paging }))
-const decodeOwn = Input.decoder(Schema.Struct({ max_id: Input.Paging.max_id, limit: Input.Paging.limit }))
+const decodeOwn = Input.decoder(Schema.Struct(Input.Paging))
 const decodeReason = Input.decoder(Schema.Struct({ reason: Input.maybe(Input.Text) }))
 
 /** The viewer for a review of the group. Neither membership nor blocks hide its posts from them. */
@@ -53,14 +52,13 @@ const timeline = (deps: Needs) =>
 const ownPosts = (deps: Needs) =>
   personal("GET", `${path}/:id/own_statuses`, "read:statuses", (request, me) =>
     Effect.gen(function*() {
-      const { limit, maxId = Snowflake.idMax } = Input.pageBounds(yield* decodeOwn(request.fields))
+      const query = Input.cursorQuery(yield* decodeOwn(request.fields))
       const group = yield* GroupAccess.inPath(deps, request)
-      const ids = yield* deps.posts.ofAuthorInGroup(me.id, group.id, maxId, limit)
+      const ids = yield* deps.posts.ofAuthorInGroup(me.id, group.id, query)
       // As in the download of their data, only their own posts are opened to them.
       const author: Account = { ...me, isDownloading: true }
       const statuses = yield* deps.reader.present(author, yield* deps.reader.visible(author, ids, "named", null))
-      const [next] = linkOf(deps, request, ids.map((id) => ({ id })))?.split(", ") ?? []
-      return Answer.bytes(statuses, next)
+      return Answer.bytes(statuses, linkOf(deps, request, ids.map((id) => ({ id }))))
     }))
 
 const review = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {

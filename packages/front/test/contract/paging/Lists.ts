@@ -42,6 +42,7 @@ const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
     const { id } = yield* client.post(person, "@club who is in?")
     yield* client.ok("POST", "/api/v1/reports", { token, json: { account_id: person.id, status_ids: [id] } })
   }
+  for (const n of five) yield* client.post({ token }, `@club rule ${n}`)
   const news = yield* client.post({ token }, "@club please read this")
   const important = `/api/x/groups/${club.id}/important/${news.id}`
   yield* client.ok("PUT", important, { token })
@@ -49,6 +50,7 @@ const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
     members: club,
     timeline: club,
     threads: club,
+    own_statuses: club,
     reports: club,
     requests: queue,
     invitations: party,

@@ -1,5 +1,4 @@
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -45,7 +44,7 @@ it.live("the list reads neither the author's other posts nor the group's", () =>
     )
     yield* sql.withTransaction(Effect.gen(function*() {
       const before = yield* rowsRead
-      assert.isEmpty(yield* posts.ofAuthorInGroup(BigInt(bob.id), BigInt(group.id), Snowflake.idMax, 20))
+      assert.isEmpty(yield* posts.ofAuthorInGroup(BigInt(bob.id), BigInt(group.id), { limit: 20 }))
       assert.isBelow((yield* rowsRead) - before, 20)
     }))
   })))
