@@ -20,14 +20,16 @@ export const removed = (sql: SqlClient.SqlClient, group: AccountId, person: Acco
     )
     SELECT 1 FROM record_group_event(${group}, ${numberOf("group.removal")}::int, ${person}, ${group})`)
 
-/** Call it in the transaction that gives the person a higher role. */
+/** Call it in the transaction that gives the person a higher role. An app tells the members of its own groups itself. */
 export const promoted = (
   sql: SqlClient.SqlClient,
   group: AccountId,
   person: AccountId,
   role: "moderator" | "owner"
 ): Sql<void> =>
-  Effect.asVoid(sql`SELECT 1 FROM record_group_event(${group}, ${numberOf(`group.${role}`)}::int, ${person}, ${group})`)
+  Effect.asVoid(sql`
+    SELECT record_group_event(${group}, ${numberOf(`group.${role}`)}::int, ${person}, ${group})::text
+    WHERE NOT EXISTS (SELECT FROM app_groups WHERE account = ${group})`)
 
 /** After a rejection, a new request needs a new answer. So it notifies again. */
 export const rejected = (sql: SqlClient.SqlClient, group: AccountId, person: AccountId): Sql<void> =>
