@@ -18,12 +18,13 @@ const words = (text) => text.trim().split(/\s+/)
 /** Each action of the log that the story below does not take. A new action belongs into the story, or into this list. */
 const otherActions = {
   toldByTheirFeature: words(`approve_sign_up reject_sign_up approve_batch invite_people reset_second_factors
-    send_password_reset save_announcement change_group rename_account bring_back`),
+    send_password_reset save_announcement change_group rename_account bring_back approve_post reject_post`),
   doneByThePersonOrTheirApp: words("delete_own_account delete_app_account"),
   toldToNobody: words(`delete_account delete_batch reject_batch vouch_batch confirm_email revoke_invitation
     read_group approve_trend reject_trend`),
   amongTheStaff: words("reopen assign_report unassign_report change_report add_report_note remove_report_note"),
-  aboutTheServer: words(`add_keyword remove_keyword save_rule delete_rule save_document delete_document save_logo
+  aboutTheServer: words(`add_keyword add_hold_keyword add_refuse_keyword
+    remove_keyword save_rule delete_rule save_document delete_document save_logo
     delete_logo delete_announcement save_emoji delete_emoji create_invitation block_email_domain unblock_email_domain
     block_email unblock_email block_network change_network_block unblock_network add_app change_app remove_app
     create_key revoke_key change_settings hold_sign_ups end_sign_up_hold`)
