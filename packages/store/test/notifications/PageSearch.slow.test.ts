@@ -19,6 +19,10 @@ const likes = (liked, fans, isFiltered = false) =>
     SELECT ${liked.author}, 0, ${liked.id}, unnest(${int8s(fans.map(({ id }) => id))}), ${keyFor(liked)}, ${isFiltered}
     ON CONFLICT DO NOTHING`)
 
+/** Planning reads buffers too, and DDL in other tests' databases can cause it at any time. A bad plan shows in both runs. */
+const buffersOf = (read) =>
+  Effect.map(Effect.replicateEffect(withBuffers(read), 2), (runs) => Math.min(...runs.map(([, buffers]) => buffers)))
+
 /** The buffers of each read, in each state of a viral post. */
 const costs = Effect.fnUntraced(function*(fans) {
   const [store, sql, [star]] = [yield* NotificationStore, yield* SqlClient.SqlClient, yield* people(1)]
@@ -35,7 +39,7 @@ const costs = Effect.fnUntraced(function*(fans) {
   const measure = Effect.fnUntraced(function*(state, lengths) {
     yield* sql`VACUUM notifications`
     assert.deepStrictEqual((yield* Effect.all(Object.values(reads))).map((rows) => rows.length), lengths, state)
-    for (const [name, read] of Object.entries(reads)) found[`${state}: ${name}`] = (yield* withBuffers(read))[1]
+    for (const [name, read] of Object.entries(reads)) found[`${state}: ${name}`] = yield* buffersOf(read)
   })
   yield* post(fans[0], { mentions: [star.username] })
   yield* likes(yield* post(star), fans.slice(0, 3))
@@ -85,7 +89,7 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
             store.heads(star.id, all, newest, groupable)
           ])
           assert.deepStrictEqual((yield* reads).map((rows) => rows.length), [40, 40])
-          return (yield* withBuffers(reads))[1]
+          return yield* buffersOf(reads)
         })
         const few = yield* cost(50)
         assert.isAtMost(yield* cost(1_500), 1.5 * few)
