@@ -58,7 +58,11 @@ const Question = (
             <Names people={lockedOut} text={texts.lockedOut(lockedOut.count)} />
             {me && lockedOut.usernames.includes(me.acct) && <p className="field-error" role="alert">{texts.you}</p>}
             {silent.length > 0
-              ? <p className="field-error" role="alert">{texts.silent(new Intl.ListFormat(code).format(silent))}</p>
+              ? (
+                <p className="field-error" role="alert">
+                  {texts.noAnswerFrom(new Intl.ListFormat(code).format(silent))}
+                </p>
+              )
               : mustLink.count + lockedOut.count === 0 && !changesClient && <p>{texts.nobody}</p>}
           </>
         )}

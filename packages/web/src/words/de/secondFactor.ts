@@ -82,7 +82,7 @@ export const secondFactor = {
     you:
       "Du gehörst dazu. Wähle zuerst in deinen Einstellungen ein Passwort, während Single Sign-on nicht verlangt wird.",
     nobody: "Niemand würde ausgesperrt.",
-    silent: (names: string) =>
+    noAnswerFrom: (names: string) =>
       `Keine Antwort von ${names}. Die Leute dort sind nicht mitgezählt, es können also mehr ausgesperrt werden.`,
     otherIssuer:
       "Verknüpfungen mit dem bisherigen Issuer funktionieren dann nicht mehr, und alle müssen ihr Konto neu verknüpfen.",

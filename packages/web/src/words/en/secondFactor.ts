@@ -81,7 +81,8 @@ export const secondFactor = {
       `Locked out: ${count}. They have no password or passkey, and will need a link to choose a password.`,
     you: "You are one of them. First choose a password in your settings, while single sign-on isn’t required.",
     nobody: "Nobody would be locked out.",
-    silent: (names: string) => `No answer from ${names}. The people there aren’t counted, so more may be locked out.`,
+    noAnswerFrom: (names: string) =>
+      `No answer from ${names}. The people there aren’t counted, so more may be locked out.`,
     otherIssuer: "Links to the present issuer will stop working, and everybody must link their account again.",
     otherClient:
       "Some providers, such as Microsoft Entra ID, give people another identity for each client. Their links then stop working, which can’t be counted here."

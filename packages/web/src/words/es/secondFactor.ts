@@ -82,7 +82,7 @@ export const secondFactor = {
     you:
       "Tú eres una de esas personas. Elige primero una contraseña en tus ajustes, mientras no se exija el inicio de sesión único.",
     nobody: "Nadie se quedaría sin acceso.",
-    silent: (names: string) =>
+    noAnswerFrom: (names: string) =>
       `Sin respuesta de ${names}. Sus cuentas no se han contado, así que podría haber más personas sin acceso.`,
     otherIssuer:
       "Los vínculos con el emisor actual dejarán de funcionar, y todos tendrán que vincular su cuenta de nuevo.",

@@ -75,7 +75,7 @@ export const secondFactor = {
     lockedOut: (count: number) => `将无法登录：${count} 人。他们没有密码或通行密钥，需要通过链接设置密码。`,
     you: "你也在其中。请先在不要求单点登录时，到设置中设置密码。",
     nobody: "没有人会因此无法登录。",
-    silent: (names: string) => `${names} 没有响应。那里的人未被计入，因此可能有更多人无法登录。`,
+    noAnswerFrom: (names: string) => `${names} 没有响应。那里的人未被计入，因此可能有更多人无法登录。`,
     otherIssuer: "与当前颁发者的关联将失效，所有人都需要重新关联账号。",
     otherClient: "有些提供方（如 Microsoft Entra ID）为每个客户端分配不同的身份。此时关联会失效，而这里无法统计。"
   },
