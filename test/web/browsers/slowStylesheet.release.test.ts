@@ -7,9 +7,10 @@ import { startWebKit } from "./WebKit.ts"
 
 const site = useSite({ browser: Effect.void })
 
-/** The items of a long list that it has measured. Reading a size or a position instead would force a layout. */
-const measured = `return [...document.querySelectorAll("main [style*='contain: layout']")]
-  .filter(({ style }) => style.visibility !== "hidden").map(({ style }) => parseFloat(style.top))`
+/** The rows that a long list renders. Reading a size or a position here would force a layout. */
+const rendered = `return [...document.querySelectorAll("main [data-row]")].map(({ dataset }) => dataset.row)`
+
+const tops = `return [...document.querySelectorAll("main [data-row]")].map((row) => row.getBoundingClientRect().top)`
 
 const openProfile = async ({ openApp, run }) => {
   const network = await startBadNetwork(site().url)
@@ -22,10 +23,10 @@ const openProfile = async ({ openApp, run }) => {
     slow.onload = slow.onerror = () => slow.hasEnded = true
     document.head.append(slow)
     document.querySelector("main a[href='/@lena']").click()`)
-  await soon(async () => assert.isNotEmpty(await run(measured)))
+  await soon(async () => assert.isNotEmpty(await run(rendered)))
   assert.isFalse(await run(`return "hasEnded" in slow`), "the stylesheet has ended")
   await run("slow.remove()")
-  await soon(async () => assert.strictEqual(new Set(await run(measured)).size, posts.length))
+  await soon(async () => assert.strictEqual(new Set(await run(tops)).size, posts.length))
 }
 
 it.live.skipIf(process.platform !== "linux")(
