@@ -87,6 +87,12 @@ describe("a chat", () => {
     await follow(page, "Continue")
     await holds(line(page), "Half a message")
     assert.match(page.url(), /@nura\b/)
+
+    // The name has a new id: after a move the former account still exists, and after a deletion it does not.
+    await page.goto(`/conversations/@nura?people=${person("marta").id}`)
+    await page.waitForURL(`**/@nura?people=${person("noor").id}`)
+    await page.goto("/conversations/@nura?people=4194304")
+    await page.getByText(/This page doesn.t exist/).waitFor()
     await close()
   }, millisMax)
 })

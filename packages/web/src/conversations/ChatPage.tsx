@@ -216,10 +216,10 @@ const Chat = ({ endedId, people }: { readonly endedId: string | undefined; reado
   )
 }
 
-/** Opens the chat under the names that its people have now. */
-const Renamed = ({ ids }: { readonly ids: ReadonlyArray<string> }): ReactNode => (
+/** Unless one of its people is gone, opens the chat at `to`, or else under the names that they have now. */
+const Renamed = ({ ids, to }: { readonly ids: ReadonlyArray<string>; readonly to?: string }): ReactNode => (
   <Loaded query={useQuery(peopleQuery(useApi(), ids))}>
-    {(people) => <Moved to={people.length === ids.length ? pathOfChat(people) : undefined} />}
+    {(people) => <Moved to={people.length === ids.length ? to ?? pathOfChat(people) : undefined} />}
   </Loaded>
 )
 
@@ -239,8 +239,9 @@ export default function ChatPage({ params, query }: PageProps): ReactNode {
     // Under a dialog, the address is the dialog's.
     if (lacksIds && ids !== undefined && location.pathname === path) setAddress(`${path}?people=${ids}`)
   }, [ids, lacksIds, path])
-  // A name that exists wins over the ids, since a person who moves to another datacenter gets a new id.
   if (isAnyMissing) return known.length > 0 ? <Renamed ids={known} /> : <Missing />
+  // A name gets a new id when its person moves to another datacenter, or when a stranger takes a deleted account's name.
+  if (known.length > 0 && ids !== undefined && ids !== known.join("-")) return <Renamed ids={known} to={path} />
   if (accounts.length < names.length) {
     return found.some(({ isError }) => isError)
       ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />
