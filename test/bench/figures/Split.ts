@@ -34,7 +34,7 @@ const ofHalf = (what: string, as: Unit, of: (half: Sweep["halves"][number]) => n
 export const splitSweep = {
   section,
   method:
-    "The sweep and the sizes are measured with 100,000 people. Each figure is that of the half where it is higher.",
+    "The sweep and the sizes are measured with 100,000 people, whose follows are half of the data. All figures of a half are those of the half where they are higher.",
   command: "split --parts sweep",
   trial: "split --parts sweep --people 3000",
   seconds: 900,
@@ -52,7 +52,7 @@ export const splitSweep = {
 } satisfies Run<SplitData>
 
 const shareOf = (name: "statements" | "buffers"): Figure<SplitData> => ({
-  what: `${name} of a half, relative to the whole`,
+  what: `${name} per request in a half, relative to the whole`,
   unit: unit("%"),
   of: ({ load }) =>
     100 * Math.max(...load!.halves.requestByCell.map((half) => half[name])) / load!.whole.requestByCell[0]![name]
