@@ -14,13 +14,15 @@ const settings = [
   "auto_explain.log_analyze=on",
   "auto_explain.log_buffers=on",
   "auto_explain.log_timing=off",
-  "auto_explain.log_nested_statements=on",
   "auto_explain.log_parameter_max_length=0"
 ]
 
-/** Returns the URL for the server, which must close its connections before the scope ends. */
+/**
+ * Returns the URL for the server, which must close its connections before the scope ends. Without `hasNested`, statements
+ * in functions and triggers are not reported, which is much faster.
+ */
 export const open = Effect.fnUntraced(
-  function*(databaseUrl: string, onNotice: (text: string, isNested: boolean) => void) {
+  function*(databaseUrl: string, onNotice: (text: string, isNested: boolean) => void, hasNested: boolean = true) {
     const url = new URL(databaseUrl)
     const target = { host: url.hostname, port: Number(url.port), noDelay: true }
     const relay = createServer({ noDelay: true }, (client) => {
@@ -40,7 +42,8 @@ export const open = Effect.fnUntraced(
       () => Effect.sync(() => relay.close())
     )
     url.port = String((relay.address() as AddressInfo).port)
-    url.search = `sslmode=disable&options=${encodeURIComponent(settings.map((one) => `-c ${one}`).join(" "))}`
+    const all = [...settings, `auto_explain.log_nested_statements=${hasNested}`]
+    url.search = `sslmode=disable&options=${encodeURIComponent(all.map((one) => `-c ${one}`).join(" "))}`
     return url.href
   }
 )

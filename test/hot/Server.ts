@@ -25,11 +25,17 @@ const repeatsMax = 2
 
 const isTimeout = (error: unknown): boolean => error instanceof StoreError && Cause.isTimeoutError(error.cause)
 
-const repeatAfterTimeouts = Layer.succeed(Jobs.AroundRounds, (name, round) =>
-  round.pipe(
-    Effect.tapError((error) => isTimeout(error) ? Effect.logWarning(`${name} timed out`, error) : Effect.void),
-    Effect.retry({ while: isTimeout, times: repeatsMax })
-  ))
+const repeatAfterTimeouts = Layer.effect(
+  Jobs.AroundRounds,
+  Effect.gen(function*() {
+    const around = yield* Jobs.AroundRounds
+    return (name, round) =>
+      around(name, round).pipe(
+        Effect.tapError((error) => isTimeout(error) ? Effect.logWarning(`${name} timed out`, error) : Effect.void),
+        Effect.retry({ while: isTimeout, times: repeatsMax })
+      )
+  })
+)
 
 export const start = Effect.fnUntraced(function*(databaseUrl: string) {
   const usual = yield* Fronts.settingsOf({

@@ -59,10 +59,14 @@ const seriesMillis = 20_000
 export const followersMax = idsPerMilli * seriesMillis
 
 /** The machine number is 0, which the first datacenter owns. */
-const seriesFrom = (millis: number): Series => ({
+export const seriesFrom = (millis: number): Series => ({
   at: (n) => String(Snowflake.make(millis + Math.floor(n / idsPerMilli), 0, n % idsPerMilli)),
   sql: (n) => `(${Snowflake.floorAt(millis)} + (((${n})::bigint / ${idsPerMilli}) << 22) + (${n}) % ${idsPerMilli})`
 })
+
+export const personOf = (id: string, username: string): Person => (
+  { id, username, token: hash("sha256", username, "base64url") }
+)
 
 /** Oldest first. */
 const postSeries = [
@@ -81,9 +85,7 @@ const postSeries = [
 
 export const make = (sizes: Sizes, now: number) => {
   const accounts = (daysAgo: number): Series => seriesFrom(now - daysAgo * 86_400_000)
-  const person = (daysAgo: number, n: number, username: string): Person => (
-    { id: accounts(daysAgo).at(n), username, token: hash("sha256", username, "base64url") }
-  )
+  const person = (daysAgo: number, n: number, username: string): Person => personOf(accounts(daysAgo).at(n), username)
   const posts = Object.fromEntries(
     postSeries.map((name, i) => [name, seriesFrom(now - 600_000 + i * seriesMillis)])
   ) as Record<typeof postSeries[number], Series>

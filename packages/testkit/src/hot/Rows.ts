@@ -1,7 +1,7 @@
 /** Statements that write what an action of many people leaves behind. Arguments are SQL, in which `n` counts from 0. */
 import * as Notification from "@rookery/domain/notifications/Notification"
 import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
-import { isMessageOrInPrivateGroup, stored } from "@rookery/store/posts/AudienceSql"
+import { isMessage, isMessageOrInPrivateGroup, stored } from "@rookery/store/posts/AudienceSql"
 import { pollOptions } from "./Names.ts"
 
 export const times = (count: number): string => `generate_series(0, ${count - 1}) n`
@@ -39,12 +39,14 @@ export const pollsWithVotes = (count: number, account: string, post: string): st
   SELECT id, author, '{${pollOptions.join()}}', false, false, now() + interval '1 day', ARRAY[votes, 0], votes
   FROM (SELECT post_id, count(*) AS votes FROM made GROUP BY 1) v JOIN posts ON id = post_id`
 
-interface Posts {
+export interface Posts {
   readonly id: string
   readonly author: string
   readonly text?: string
   readonly isPrivate?: boolean
   readonly tag?: string
+  readonly activityType?: string
+  readonly media?: string
   readonly group?: string
   readonly repostOf?: string
   readonly quoteOf?: string
@@ -55,9 +57,10 @@ interface Posts {
 
 export const posts = (count: number, given: Posts): string => {
   const { group = "NULL", quoteOf = "NULL", replyTo = "NULL", repostOf = "NULL", tag = "NULL", text = "''" } = given
+  const { activityType = "NULL", media = "NULL" } = given
   return `
     WITH input AS MATERIALIZED (
-      SELECT ${given.id} AS id, ${given.author} AS author, ${text} AS text, (${tag})::text AS tag,
+      SELECT n, ${given.id} AS id, ${given.author} AS author, ${text} AS text, (${tag})::text AS tag,
         ${given.isPrivate === true ? stored.narrowest : stored.public} AS visibility, (${group})::bigint AS group_id,
         (${replyTo})::bigint AS reply_to, (${repostOf})::bigint AS repost_of, (${quoteOf})::bigint AS quoted
       FROM ${times(count)}
@@ -68,11 +71,12 @@ export const posts = (count: number, given: Posts): string => {
       ) o ON true
       LEFT JOIN accounts m ON m.id = ${given.mentions ?? "o.author AND i.reply_to IS NOT NULL"}
     ), posted AS (
-      INSERT INTO posts (id, author, author_no, visibility, text, reply_to, reply_to_author, conversation, repost_of, mentions, parts)
+      INSERT INTO posts (id, author, author_no, visibility, text, reply_to, reply_to_author, conversation, repost_of, mentions, media, parts)
       SELECT id, author, (SELECT no FROM accounts WHERE id = author), visibility, concat_ws(' ', '@' || username, text, '#' || tag),
         reply_to, CASE WHEN reply_to IS NOT NULL THEN other END, CASE WHEN reply_to IS NOT NULL THEN thread END, repost_of,
         CASE WHEN mentioned IS NOT NULL THEN jsonb_build_array(jsonb_build_object('id', mentioned::text, 'username', username)) END,
-        nullif(jsonb_strip_nulls(jsonb_build_object('group', group_id::text, 'quote', quoted::text)), '{}')
+        (${media})::jsonb, nullif(jsonb_strip_nulls(jsonb_build_object(
+          'group', group_id::text, 'quote', quoted::text, 'activityType', (${activityType})::text)), '{}')
       FROM joined
     ), tagged AS (INSERT INTO post_tags SELECT id, tag, author, visibility FROM joined WHERE tag IS NOT NULL),
     mentioning AS (INSERT INTO post_mentions SELECT mentioned, id FROM joined WHERE mentioned IS NOT NULL),
@@ -94,7 +98,7 @@ export const conversations = (first: string, last: string): string => `
   WITH messages AS MATERIALIZED (
     SELECT p.id, coalesce(conversation, p.id) AS thread, party.* FROM posts p JOIN post_mentions m ON m.post_id = p.id,
       LATERAL (VALUES (p.author, m.account), (m.account, p.author)) party (account, other)
-    WHERE p.id BETWEEN ${first} AND ${last}
+    WHERE p.id BETWEEN ${first} AND ${last} AND ${isMessage("p")}
   ), made AS (
     INSERT INTO conversations (account, thread, people, last_post, unread)
     SELECT account, thread, ARRAY[other], max(id), false FROM messages GROUP BY 1, 2, 3 RETURNING *
