@@ -96,7 +96,7 @@ it.live(
       assert.strictEqual(yield* stored, 3)
       yield* shows(bob, feed("bread", "/statuses"))
       assert.deepStrictEqual((yield* edit(ann, first, { feeds: ["bread", 42] })).feeds, ["bread", "42"])
-      assert.strictEqual((yield* Streams.events(ofBob, "delete", 2))[1]!.payload, first.id)
+      assert.deepStrictEqual(yield* Streams.deletedIds(ofBob, 2), [reply.id, first.id])
       yield* shows(bob, feed("bread", "/statuses"), first)
       for (const path of [feed(soup, "/statuses"), home]) yield* shows(bob, path)
       const left = yield* eventually(

@@ -16,13 +16,14 @@ it.live("a chat is read again when all its unread messages are deleted", () =>
     const { id } = yield* chat
     const mark = (as) => client.ok("POST", `/api/v1/conversations/${id}/${as}`, ada)
 
-    yield* remove(yield* send())
+    const early = yield* send()
+    yield* remove(early)
     assert.isTrue(yield* isUnread, "the first message is still unread")
     yield* mark("read")
     const gone = yield* send()
     assert.isTrue(yield* isUnread)
     yield* remove(gone)
-    assert.propertyVal((yield* Streams.events(stream, "delete", 2))[1], "payload", gone.id)
+    assert.deepStrictEqual(yield* Streams.deletedIds(stream, 2), [early.id, gone.id])
     assert.isFalse(yield* isUnread)
     assert.isEmpty(yield* client.ok("GET", "/api/v1/conversations?only_unread=true", ada))
 

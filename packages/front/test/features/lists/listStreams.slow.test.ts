@@ -93,8 +93,7 @@ describe("lists", () => {
         for (const { id } of [closed, toOther, message, mention]) {
           yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: bob.token })
         }
-        const deleted = yield* Streams.events(stream, "delete", 1)
-        assert.deepStrictEqual(deleted.map(({ payload }) => payload), [mention.id])
+        assert.deepStrictEqual(yield* Streams.deletedIds(stream, 1), [mention.id])
       }).pipe(Effect.scoped)
     ))
 })
