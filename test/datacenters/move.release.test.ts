@@ -337,6 +337,21 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
     })
   )
 
+  it.effect(
+    "stays while a post of it waits for a moderator",
+    Effect.fnUntraced(function*() {
+      const { east, west } = yield* Story
+      const { id } = yield* signUp(east, "patient")
+      yield* query(
+        east,
+        `INSERT INTO scheduled_posts (account, scheduled_at, draft, media, request_key, review)
+         VALUES (${id}, now(), '{}', '{}', 'key', 'pending')`
+      )
+      assert.include(String(yield* Effect.flip(move(east, "patient", west))), "Held posts count too")
+      assert.deepInclude(yield* named(east, "patient"), { id, remote: false, disabledAt: null })
+    })
+  )
+
   for (const side of ["east", "west"] as const) {
     it.effect(
       `arrives although ${side} is lost on the way`,

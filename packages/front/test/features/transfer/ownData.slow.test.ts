@@ -11,7 +11,7 @@ import { type Client, eventually, type Someone, withFront, withFronts } from "..
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import { added } from "../../fixtures/Pictures.ts"
-import { unzip } from "../../fixtures/Unzip.ts"
+import { download } from "../../fixtures/Unzip.ts"
 
 const as = (client: Client, { token }: Someone) => (method: string, path: string, json?: object) =>
   client.ok(method, `/api/${path}`, { token, json })
@@ -43,12 +43,6 @@ const fillTheRest = Effect.fnUntraced(function*(client: Client, person: Someone,
     "INSERT INTO active_days VALUES ($1, '2026-01-01', 1)",
     "INSERT INTO app_active_days VALUES ($1, '2026-01-01', 1 << 30)"
   ]) yield* sql.unsafe(statement, [BigInt(person.id)])
-})
-
-const download = Effect.fnUntraced(function*(client: Client, person: Someone) {
-  const { url } = yield* as(client, person)("POST", "x/account/archive")
-  const response = yield* Effect.promise(() => fetch(client.base + new URL(url).pathname))
-  return unzip(Buffer.from(yield* Effect.promise(() => response.arrayBuffer())))
 })
 
 /** The columns that the catalogue promises and the files lack. Most CSV files have no header, so only rows count. */

@@ -1,16 +1,18 @@
 /** Tests the keyword rules that refuse a post, or hold it for a moderator. */
 import { assert, it } from "@effect/vitest"
-import { heldPerAccountMax } from "@rookery/domain/moderation/Keywords"
+import { heldMax, heldPerAccountMax } from "@rookery/domain/moderation/Keywords"
 import { holdOverduePosts } from "@rookery/store/backup/Restored"
 import { sweepMedia } from "@rookery/store/media/MediaSweep"
 import * as FailedPosts from "@rookery/store/posts/FailedPosts"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Apps from "../../../fixtures/Apps.ts"
 import { drain } from "../../../fixtures/Background.ts"
 import { type Datacenter, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, type Someone, withFront } from "../../../fixtures/FrontFixture.ts"
 import { added, fetched } from "../../../fixtures/Pictures.ts"
 import * as Staff from "../../../fixtures/Staff.ts"
+import { download } from "../../../fixtures/Unzip.ts"
 
 const queue = "x/admin/held_posts"
 const tomorrow = new Date(Date.now() + 86_400_000).toISOString()
@@ -351,6 +353,44 @@ test("an account has few held posts, and they leave the queue while it is suspen
   assert.strictEqual(yield* mona.tries(`POST ${queue}/${id}/approve`), "404 not_found")
   yield* mona.ok(`POST x/admin/accounts/${ann.id}/unsuspend`)
   assert.strictEqual(yield* mona.count, heldPerAccountMax)
+})
+
+test("a full queue refuses further posts until a decision", function*({ ann, bob, mona, sql }) {
+  yield* mona.addRules
+  assert.strictEqual(yield* ann.writes({ status: "casino" }), held)
+  yield* sql`
+    INSERT INTO scheduled_posts (account, scheduled_at, draft, media, request_key, review, review_id, keywords)
+    SELECT account, scheduled_at, draft, media, n::text, review, review_id + n, keywords
+    FROM scheduled_posts, generate_series(1, ${heldMax - 1}::int) n`
+  assert.deepStrictEqual([yield* bob.writes({ status: "casino" }), yield* bob.unpublished], ["422 too_many_held", []])
+  assert.strictEqual(yield* bob.writes({ status: "harmless" }), "200")
+  yield* mona.ok(`POST ${queue}/${(yield* mona.waiting)[0].id}/reject`)
+  assert.strictEqual(yield* bob.writes({ status: "casino" }), held)
+})
+
+test("the rules bind an app's server, and an approval keeps its fields", function*({ client, mona, published, sql }) {
+  yield* mona.addRules
+  const app = yield* Apps.add(client, yield* Staff.member(client, sql, "olga", "owner"), "Runs")
+  const finn = as(client, yield* app.person("finn"))
+  const fields = { external_id: "run-1", activity_type: "run", custom: { km: 5 }, shown_at: "2026-01-02T03:04:05.000Z" }
+  assert.strictEqual(yield* finn.writes({ status: "pills", ...fields }), refused)
+  assert.strictEqual(yield* finn.writes({ status: "to the casino", ...fields }), held)
+  assert.isEmpty(yield* finn.posts)
+  yield* mona.ok(`POST ${queue}/${(yield* mona.waiting)[0].id}/approve`)
+  yield* published
+  const [post] = yield* eventually(finn.posts, (list) => list.length > 0)
+  assert.deepInclude(post, { activity_type: "run", custom: fields.custom, created_at: fields.shown_at })
+  assert.strictEqual((yield* finn.ok("POST v1/statuses", { status: "to the casino", ...fields })).id, post.id)
+})
+
+test("an author's download has the held post and its picture", function*({ ann, client, mona }) {
+  yield* mona.addRules
+  const picture = yield* added(client, ann)
+  assert.strictEqual(yield* ann.writes({ status: "casino", media_ids: [picture.id] }), held)
+  const files = yield* download(client, ann)
+  const posts = JSON.parse(String(files.get("scheduled_posts.json")))
+  assert.deepStrictEqual(posts.map(({ params, review }) => [params.text, review]), [["casino", "pending"]])
+  assert.isTrue(files.has(`pictures/${new URL(picture.url).pathname.split("/").at(-1)}`))
 })
 
 test("rules only flag while a datacenter runs 0.11", function*({ mona, sql }) {
