@@ -62,8 +62,8 @@ export const sanctions: Texts["sanctions"] = {
     admin: "أصبحت مديرًا",
     owner: "أصبحت مالكًا لهذا الخادم"
   },
-  groupDeleted: (name: string) => `حُذفت مجموعتك ${name}`,
-  renamed: (name: string) => `أصبح اسم المستخدم الخاص بك ${name}. استخدمه لتسجيل الدخول`,
+  groupDeleted: (name: string) => `حُذفت مجموعتك ${isolated(name)}`,
+  renamed: (name: string) => `أصبح اسم المستخدم الخاص بك ${isolated(name)}. استخدمه لتسجيل الدخول`,
   broughtBack: (day: string) =>
     `استُعيد حسابك من نسخة احتياطية بتاريخ ${day}. تحقق من كلمة المرور ومن المحظورين ومن متابعيك`,
   appeals: { pending: "الطعن في انتظار القرار", approved: "قُبل الطعن", rejected: "رُفض الطعن" },

@@ -22,7 +22,7 @@ export const moderation: AreaTexts["moderation"] = {
     other: "# منشور"
   }),
   keywords: "قواعد الكلمات المفتاحية",
-  keywordsHint: "رصد المنشورات أو حجزها أو منعها",
+  keywordsHint: "الإبلاغ عن المنشورات أو حجزها أو منعها",
   reportedPosts: "المنشورات المبلَّغ عنها",
   noPosts: "لا يذكر البلاغ أي منشورات، أو أنها حُذفت.",
   open: "مفتوح",

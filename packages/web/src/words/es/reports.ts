@@ -44,7 +44,7 @@ export const reports = {
   keywordActions: {
     flag: { title: "Marcar", hint: "Aparece y genera una denuncia. No se avisa a su autor." },
     hold: { title: "Retener", hint: "Solo aparece cuando un moderador la aprueba. Una edición no se admite." },
-    refuse: { title: "No admitir", hint: "No se acepta, y su autor ve la palabra." }
+    refuse: { title: "Impedir", hint: "No se acepta, y su autor ve la palabra." }
   },
   addKeyword: "Añadir palabra",
   noKeywords: "Aún no hay palabras clave",

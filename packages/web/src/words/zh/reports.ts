@@ -53,7 +53,7 @@ export const reports = {
     approve: "通过",
     approveHint: "帖子将按你看到的内容立即发布，或在预定时间发布。",
     reject: "驳回",
-    rejectHint: "作者会得知帖子被驳回。理由只有管理团队可见。"
+    rejectHint: "作者会得知帖子被驳回。原因只有管理团队可见。"
   },
   evidenceDays: "举报处理完毕后保留内容的天数"
 }

@@ -11,7 +11,7 @@ export const threads: Words["threads"] = {
   continues: counted("zh", {
     other: "这组串文已发布 # 条，其余的会接在后面。"
   }),
-  held: "你的帖子串中有一条正在等待审核。后面的帖子会保留在草稿中，等它显示后请复制到回复里。",
+  held: "你的串文中有一条正在等待审核。后面的帖子会保留在草稿中，等它显示后请复制到回复里。",
   scheduledGone: "这条定时帖子已经发布或被删除。修改后的内容还在这里，可以作为新帖子发布。",
   postedEarlier: "修改前的版本其实已经发布。修改后的内容还在这里，你可以再发布一条，或将其移除。",
   postBy: (name: string) => `${name} 的帖子`,

@@ -11,7 +11,7 @@ export const drafts = {
   heldTitle: "Publicaciones retenidas",
   review: { pending: "Pendiente de aprobación", approved: "Aprobada", rejected: "Rechazada", failed: "No publicada" },
   reviewHint: {
-    pending: "Solo tú y los moderadores podéis verla. Si nadie decide en 30 días, se elimina.",
+    pending: "Solo es visible para ti y para los moderadores. Si nadie decide en 30 días, se elimina.",
     rejected: "No se publicará. Se elimina a los 30 días."
   },
   scheduledEmpty: "No hay nada programado",

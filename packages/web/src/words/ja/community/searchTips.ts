@@ -8,7 +8,7 @@ export const searchTips = {
   reply: "返信のみ",
   language: "言語を指定",
   day: "特定の日",
-  date: "日付を指定",
+  date: "期間を指定",
   phraseExample: '"始発の電車"',
   withoutExample: "鳥 -カラス",
   unreadDay: (day: string) => `「${day}」は日付として読み取れません`,

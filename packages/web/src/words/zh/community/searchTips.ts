@@ -8,7 +8,7 @@ export const searchTips = {
   reply: "仅回复",
   language: "指定语言",
   day: "某一天",
-  date: "指定日期",
+  date: "指定日期范围",
   phraseExample: '"早班火车"',
   withoutExample: "鸟 -乌鸦",
   unreadDay: (day: string) => `无法识别日期“${day}”`,
