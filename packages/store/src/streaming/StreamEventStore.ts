@@ -15,7 +15,7 @@ import { hashOfTag } from "../erasure/PostErasure.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { isNarrowing } from "../posts/audience/Narrowing.ts"
-import { isPublic } from "../posts/AudienceSql.ts"
+import { groupOf, isPublic } from "../posts/AudienceSql.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
 import { recentEvents } from "./RecentEvents.ts"
 import {
@@ -110,15 +110,22 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), sources AS MATERIALIZED (
         SELECT followee AS author, follower AS reader FROM follows WHERE follower = ${account} AND active
         UNION ALL SELECT ${account}, ${account}
+      ), recent AS MATERIALIZED (
+        SELECT author, ${sql.literal(groupOf("p"))} AS group_id FROM posts p WHERE id >= ${floor}
+        ORDER BY id LIMIT (SELECT count(*) FROM sources)
+      ), writers AS MATERIALIZED (
+        -- If the server has fewer recent posts than the reader has sources, those posts tell which sources need a lookup.
+        SELECT * FROM sources WHERE (SELECT count(*) FROM recent) = (SELECT count(*) FROM sources)
+          OR author IN (SELECT unnest(ARRAY[author, group_id]) FROM recent)
       ), tags AS MATERIALIZED (
         SELECT tag FROM followed_tags WHERE account = ${account}
       ), found AS (
         SELECT ${streamEventKinds.update}::int AS kind, e.id, e.arrived, 0::float8 AS millis
-        FROM sources CROSS JOIN s CROSS JOIN LATERAL (
+        FROM writers CROSS JOIN s CROSS JOIN LATERAL (
           ${
             deliveredBy(sql, {
-              source: "sources.author",
-              reader: "sources.reader",
+              source: "writers.author",
+              reader: "writers.reader",
               rest: sql`AND p.id >= ${floor} AND ${range("p.arrived", "s.next")}`
             })
           }

@@ -6,6 +6,7 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
+import { int8s } from "../../src/db/Statement.ts"
 import * as PostErasure from "../../src/erasure/PostErasure.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import {
@@ -90,6 +91,37 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       const next = yield* readOn(bob!, position)
       assert.deepStrictEqual(next.events.map(({ id, kind }) => ({ id, kind })), [{ id: hers.id, kind: 2 }])
       assert.deepStrictEqual((yield* readOn(bob!, next.position)).events, [])
+    }))
+
+  it.effect("looks up only the followees who have just posted, unless more was posted than the reader follows", () =>
+    Effect.gen(function*() {
+      const [sql, [ann, bob, club, stranger]] = [yield* SqlClient.SqlClient, yield* people(4)]
+      yield* sql`INSERT INTO groups (account, private, joining) VALUES (${club.id}, false, 'open')`
+      const followees = [ann, club, ...yield* Database.crowd(500)]
+      yield* sql`
+        INSERT INTO follows (follower, followee, follower_no, followee_no, follower_shard, active)
+        SELECT ${bob.id}, id, ${bob.no}, no, 1, true FROM accounts WHERE id IN ${sql.in(followees.map(({ id }) => id))}`
+      const write = (
+        count: number,
+        parts: string | null
+      ) => sql`INSERT INTO posts (id, author, author_no, visibility, parts)
+          SELECT unnest(${
+            int8s(Array.from({ length: count }, newId))
+          }), ${stranger.id}, ${stranger.no}, 1, ${parts}::text::jsonb
+          RETURNING id`
+      yield* settled
+      const from = yield* (yield* StreamEventStore).currentPosition
+      const [inClub] = yield* write(1, `{"group": "${club.id}"}`)
+      const wanted = [inClub.id, (yield* post(ann)).id, (yield* post(bob)).id]
+      yield* settled
+      const [{ events }, buffers] = yield* Database.withBuffers(readOn(bob, from))
+      assert.deepStrictEqual(updates(events), wanted)
+      assert.isBelow(buffers, followees.length)
+
+      yield* write(followees.length, null)
+      const last = yield* post(followees[2])
+      yield* settled
+      assert.deepStrictEqual(updates((yield* readOn(bob, from)).events), [...wanted, last.id])
     }))
 
   it.effect("tells the follower of a hashtag of a deletion, also when the post is erased", () =>
