@@ -52,6 +52,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ? sql`ARRAY(SELECT DISTINCT unnest(${int8s(chat.people)}) ORDER BY 1)`
       : sql`(SELECT people FROM conversations WHERE id = ${chat.conversation} AND account = ${account})`
   /**
+   * An id below which a page that goes downwards has no post: the last posts of the conversations above it already fill
+   * the page. So the page reads none of the account's older conversations.
+   */
+  const floorOfPage = (account: AccountId, query: PageQuery & WithShownTo) => sql`coalesce((
+    SELECT DISTINCT newer.last_post FROM conversations newer
+    WHERE newer.account = ${account} AND newer.last_post > ${query.sinceId} AND newer.last_post < ${
+      query.maxId ?? idMax
+    }
+      AND ${sql.literal(hasRow("conversation_posts", "conversation = newer.id AND post_id = newer.last_post"))}
+      ${onlyVisible(sql, query.shownTo, "newer.last_post")}
+    ORDER BY 1 DESC OFFSET ${query.limit} LIMIT 1), ${query.sinceId})`
+  /**
    * Returns direct posts of the conversations of an account, newest first. A short page is the end. Reads the newest
    * posts of each conversation first, and skips conversations without any above the lower bound.
    */
@@ -69,7 +81,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             }
             ${order} LIMIT ${query.limit}
           ) e
-          WHERE v.account = ${account} AND v.last_post > ${above}
+          WHERE v.account = ${account} AND v.last_post > ${
+            upwards || query.chat !== undefined ? above : floorOfPage(account, query)
+          }
             ${query.chat === undefined ? sql`` : sql`AND v.people = ${peopleOf(account, query.chat)}`}
         ) found ${order} LIMIT ${query.limit}`,
       (rows) => (upwards ? rows.toReversed() : rows).map((row) => row.id)
