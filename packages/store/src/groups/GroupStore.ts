@@ -19,6 +19,7 @@ import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isMember } from "../posts/AudienceSql.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
+import { followeesOf } from "../relations/FolloweeSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { beginningsOf } from "../search/SearchWords.ts"
 import * as GroupEvents from "./GroupEvents.ts"
@@ -116,10 +117,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const where = (condition: Statement.Fragment) =>
     sql<Group>`SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} WHERE ${condition}`
 
-  const isListedFor = (account: AccountId) => sql`a.disabled_at IS NULL AND g.account IN (
-        SELECT followee FROM follows WHERE follower = ${account} AND active
-        UNION ALL SELECT target FROM follow_requests WHERE account = ${account}
-        UNION ALL SELECT group_id FROM group_invitations i WHERE account = ${account} AND ${sql.literal(isWelcome)})`
+  const isListedFor = (
+    account: AccountId
+  ) => sql`a.disabled_at IS NULL AND g.account = ANY(${followeesOf(sql, account)} || ARRAY(
+        SELECT target FROM follow_requests WHERE account = ${account}
+        UNION ALL SELECT group_id FROM group_invitations i WHERE account = ${account} AND ${sql.literal(isWelcome)}))`
 
   const memberships = (account: AccountId, groups: ReadonlyArray<AccountId>) => sql<Membership>`
     SELECT i.id AS "group", CASE WHEN f.active THEN 'member'
