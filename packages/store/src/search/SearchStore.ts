@@ -14,6 +14,7 @@ import { allFollowers } from "../accounts/FollowerSql.ts"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
+import { followeesOf } from "../relations/FolloweeSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
 import { type CountedTag, recentTags, type SpelledTag, spellingsOf, tagsBeginning } from "./SearchTags.ts"
@@ -63,6 +64,9 @@ export interface PostHits {
 const namesMax = 10_000
 const namesMillisMax = 2_000
 
+/** So many followees are cheaper to read than the index of names, which has many pages for a short prefix. */
+const fewFollowees = 200
+
 /**
  * Weight of influence beside the number of followers, both as logarithms. With 0.5, an account that is four times as
  * influential as another one comes first if it has more than half as many followers.
@@ -104,8 +108,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         WHERE f.follower = ${viewer} AND f.followee = h.author AND f.active))
       OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = h.post_id)
       OR (EXISTS (SELECT FROM groups) AND EXISTS (
-        SELECT FROM posts p WHERE p.id = h.post_id AND ${sql.literal(groupOf("p"))} IN (
-          SELECT followee FROM follows WHERE follower = ${viewer} AND active) OFFSET 0)))`
+        SELECT FROM posts p WHERE p.id = h.post_id AND EXISTS (
+          SELECT FROM follows WHERE follower = ${viewer} AND followee = ${
+            sql.literal(groupOf("p"))
+          } AND active OFFSET 0)
+        OFFSET 0)))`
 
   /** Only the viewer's datacenter knows whether they are a member, so the others take its word. */
   const findable = ({ group, isForOthers: isAsked = false, viewer }: PostSearch, above: bigint, below: bigint) => {
@@ -194,11 +201,25 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ORDER BY lower(n.display_name COLLATE pg_c_utf8) = lower(${name}::text COLLATE pg_c_utf8) DESC,
       ${sql.literal(allFollowers("n"))} DESC, n.id LIMIT ${limit}`
 
-  const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
-    SELECT a.id FROM follows f JOIN accounts a ON a.id = f.followee JOIN authors w ON w.account = a.id
-    WHERE f.follower = ${viewer} AND f.active AND a.disabled_at IS NULL
-      AND a.name_words @@ ${beginningsOf(words)}::text::tsquery
-    ORDER BY ${sql.literal(allFollowers("a"))} DESC, a.id LIMIT ${limit}`
+  /**
+   * Reads the accounts that match if they are far fewer than the followees, and otherwise the followees' accounts. The
+   * planner cannot make that choice, since one plan serves all viewers and words.
+   */
+  const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) => {
+    const isMatch = sql`name_words @@ (SELECT ${beginningsOf(words)}::text::tsquery) AND disabled_at IS NULL`
+    return sql<IdRow>`
+      WITH followed AS MATERIALIZED (SELECT ${followeesOf(sql, viewer)} AS ids),
+      budget AS MATERIALIZED (
+        SELECT CASE WHEN cardinality(ids) > ${fewFollowees} THEN cardinality(ids) / 2 ELSE 0 END FROM followed
+      ), named AS MATERIALIZED (SELECT id FROM accounts WHERE ${isMatch} LIMIT (TABLE budget))
+      SELECT w.account AS id FROM authors w, LATERAL (SELECT is_remote(w.account) AS remote) a
+      WHERE w.account = ANY(CASE WHEN (SELECT count(*) FROM named) < (TABLE budget)
+        THEN ARRAY(SELECT id FROM named INTERSECT SELECT unnest(ids) FROM followed)
+        ELSE ARRAY(
+          SELECT id FROM (SELECT * FROM accounts WHERE id = ANY((TABLE followed)::bigint[]) OFFSET 0) a WHERE ${isMatch})
+        END)
+      ORDER BY ${sql.literal(allFollowers("a"))} DESC, w.account LIMIT ${limit}`
+  }
 
   const idsOf = (rows: ReadonlyArray<IdRow>) => rows.map((row) => row.id)
 

@@ -322,4 +322,25 @@ layer(Database.layer, { excludeTestServices: true })("search of names", (it) => 
       yield* accounts.update(other!.id, { displayName: "Nobody" })
       assert.deepStrictEqual(yield* of("emile"), [])
     }))
+
+  it.effect("finds the same among many followees, whether few or most names match", () =>
+    Effect.gen(function*() {
+      const [search, sql] = [yield* SearchStore, yield* SqlClient.SqlClient]
+      const rows = yield* Effect.forEach(
+        ["fanlight", "fantail", "fanfare", "fanged", "reader"],
+        (name) => account(name)
+      )
+      const [light, tail, stranger, gone, viewer] = rows
+      const fans = yield* Database.crowd(300)
+      for (const one of [light, tail, gone, ...fans]) yield* follow(viewer, one)
+      for (const one of [tail, stranger]) yield* follow(light, one)
+      yield* Database.suspend(gone)
+      yield* sql`UPDATE accounts SET display_name = 'Rare' WHERE id IN ${sql.in(rows.map(({ id }) => id))}`
+      assert.deepStrictEqual(yield* search.followees(viewer.id, ["rare"], 10), [tail.id, light.id])
+      assert.deepStrictEqual(yield* search.followees(viewer.id, ["fan"], 3), [tail.id, light.id, fans[0].id])
+      assert.lengthOf(yield* search.followees(viewer.id, ["fan"], 500), 302)
+      const [found, lookups] = yield* Database.withLookups(["accounts"], search.followees(viewer.id, ["nobody"], 10))
+      assert.isEmpty(found)
+      assert.isAtMost(lookups, 2)
+    }))
 })
