@@ -147,6 +147,11 @@ const ownerIn = ({ account, filter }: PageSearch.Search): Ranges.Owner => ({
 /** How many groups the walk remembers, to pass their other notifications without a lookup. */
 const rememberedMax = 200
 
+/** No sender has two notifications in the group of `one`. */
+const isOncePerSender = `one.kind IN (${
+  (["favourite", "reblog", "follow"] as const).map(Notification.numberOf).join()
+})`
+
 /**
  * CTEs that give `group_heads`: the newest notification of each group, its head, if that is within the bounds. The walk stops
  * at the first notification of each group and at its head. Only heads count for the page.
@@ -161,11 +166,10 @@ const walk = (
   const { before: below = idMax, limit, upwards = false } = search.query
   const key = keyOf(sql, grouped)
   const matches = PageSearch.matches(sql, search)
+  const ofGroup = filter.from === undefined ? "group_key = one.key" : `group_key = one.key AND NOT ${isOncePerSender}`
   // From the top, the first notification of a group is its head.
   const newer = !upwards && below === idMax && limit <= rememberedMax ? sql`NULL` : sql`(
-      SELECT id FROM ${
-        Ranges.read(sql, ownerIn(search), "group_key = one.key", { above: sql`one.id`, where: matches, limit: 1 })
-      } n)`
+      SELECT id FROM ${Ranges.read(sql, ownerIn(search), ofGroup, { above: sql`one.id`, where: matches, limit: 1 })} n)`
   const [start, further] = upwards
     ? [above, sql`n.id > walk.id AND n.id < ${below}`]
     : [below, sql`n.id < walk.id AND n.id > ${above}`]

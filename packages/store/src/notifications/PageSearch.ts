@@ -1,15 +1,16 @@
 /**
- * Finds a page of notifications in one of two ways. A *scan* reads them in order, and pays for each that it passes: the
+ * Finds a page of notifications in one of three ways. A *scan* reads them in order, and pays for each that it passes: the
  * rest of a group, other kinds, dismissed ones, those of a deleted post. A *merge* reads the start of each group and
- * kind, and pays for each group that the person has. Nobody knows beforehand which is cheaper, so they are tried in
- * turn with a growing budget. For nearly everybody, the first scan is enough.
+ * kind, and pays for each group that the person has. A *selection* reads all those of the wanted kinds or sender, and
+ * scans only these. Nobody knows beforehand which is cheapest, so they are tried in turn with a growing budget.
+ * For nearly everybody, the first scan is enough.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { groupable, type NotificationKind, replyGroupPrefix } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { type Bound, type CursorQuery, idMax, pageBy } from "../db/Paging.ts"
-import { texts } from "../db/Statement.ts"
+import { int8s, texts } from "../db/Statement.ts"
 import type { ShownTo, WithShownTo } from "../posts/ShownTo.ts"
 import { readUpTo } from "./Markers.ts"
 import * as MergedKinds from "./MergedKinds.ts"
@@ -137,18 +138,38 @@ const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<str
 
 /** The groups for a merge. Undefined if there are more than `groupsMax`, or while an upgrade builds the indexes. */
 const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter, grouped }: Search, groupsMax: number) => {
-  const wantsOthers = filter.kinds.some((kind) => groupable.includes(kind))
   const wantsReplies = filter.kinds.includes("mention") && grouped.includes("mention")
   const wantsSingleReplies = filter.kinds.includes("mention") && !wantsReplies
   const needed = Ranges.indexes.filter((index) => wantsSingleReplies || index !== Ranges.indexOfReplies)
-  // The keys of replies sort last.
-  const bounds = { ...!wantsOthers && { above: replyGroupPrefix }, ...!wantsReplies && { below: replyGroupPrefix } }
+  const prefixes = filter.kinds.filter((kind) => groupable.includes(kind)).map((kind) => `${kind}-`)
+  if (wantsReplies) prefixes.push(replyGroupPrefix)
   return Effect.map(
     sql<{ keys: ReadonlyArray<string> }>`
-      SELECT ARRAY(${Ranges.groupKeys(sql, account, bounds, groupsMax + 1)}) AS keys WHERE (
+      SELECT ARRAY(${Ranges.groupKeys(sql, account, prefixes, groupsMax + 1)}) AS keys WHERE (
         SELECT bool_and(EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid OFFSET 0))
         FROM unnest(${texts(needed.map(({ name }) => name))}) name)`,
     ([row]) => row !== undefined && row.keys.length <= groupsMax ? row.keys : undefined
+  )
+}
+
+/** A filter that keeps all of these kinds leaves too many notifications for a selection. */
+const frequentKinds: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow", "mention"]
+
+/**
+ * The ids for a selection. Undefined if there are more than `idsMax`. The order makes Postgres read `notifications_once`.
+ * That index has the sender last, so it passes the other senders' entries, but about 150 in a page and without their rows.
+ */
+const idsToSelect = (sql: SqlClient.SqlClient, { account, filter }: Search, idsMax: number) => {
+  if (filter.from === undefined && frequentKinds.every((kind) => filter.kinds.includes(kind))) return Effect.undefined
+  const mayBeMerged = MergedKinds.merging.some((kind) => filter.kinds.includes(kind))
+  const kinds = mayBeMerged ? [...filter.kinds, ...MergedKinds.merging] : filter.kinds
+  return Effect.map(
+    sql<{ ids: ReadonlyArray<bigint> }>`
+      SELECT ARRAY(
+        SELECT id FROM notifications WHERE account = ${account} AND kind = ANY(${kindNumbers(kinds)})
+          ${filter.from === undefined ? sql`` : sql`AND from_account = ${filter.from}`}
+        ORDER BY kind, object LIMIT ${idsMax + 1}) AS ids`,
+    ([row]) => row!.ids.length <= idsMax ? row!.ids : undefined
   )
 }
 
@@ -183,8 +204,21 @@ export const find = Effect.fnUntraced(function*<Row extends { readonly id: bigin
       ORDER BY page.id DESC`
     const rows = scanned.filter(({ id }) => id !== null)
     if (rows.length === query.limit || !scanned[0]!.isCut) return rows
-    const keys = yield* groupsToMerge(sql, search, budget / rowsPerGroup)
     const bounded = { ...search, query: { ...query, after: scanned[0]!.after } }
-    if (keys !== undefined) return yield* sql<Row>`${merge(sql, bounded, keys)} ${select}`
+    const byMerge = Effect.map(
+      groupsToMerge(sql, search, budget / rowsPerGroup),
+      (keys) => keys && sql<Row>`${merge(sql, bounded, keys)} ${select}`
+    )
+    const bySelection = Effect.map(
+      idsToSelect(sql, search, budget * growth),
+      (ids) =>
+        ids &&
+        sql<Row>`SELECT * FROM (${scan(sql`n.id = ANY(${int8s(ids)})`, bounded.query.after)}) page ORDER BY id DESC`
+    )
+    // A merge passes the notifications of all other senders.
+    for (const way of search.filter.from === undefined ? [byMerge, bySelection] : [bySelection, byMerge]) {
+      const page = yield* way
+      if (page !== undefined) return yield* page
+    }
   }
 })

@@ -6,6 +6,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { numberOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import type * as IndexBuild from "../db/online/IndexBuild.ts"
+import { texts } from "../db/Statement.ts"
 
 /** A withdrawn notification comes back if its cause is repeated. Any other dismissed one only prevents a new one. */
 export const mayShow = "(withdrawn OR (NOT dismissed))"
@@ -79,19 +80,19 @@ export const count = (
     SELECT FROM notifications WHERE account = ${account} AND ${range} AND NOT dismissed AND filtered <= ${includeFiltered}
     ORDER BY filtered LIMIT ${limit}::int) n`
 
-/** Selects the keys of the person's groups between the exclusive bounds, at most `limit`, with one lookup for each. */
+/** Selects the keys of the person's groups that begin with one of the prefixes, at most `limit`, with one lookup for each. */
 export const groupKeys = (
   sql: SqlClient.SqlClient,
   account: AccountId,
-  { above = "", below }: { readonly above?: string; readonly below?: string },
+  prefixes: ReadonlyArray<string>,
   limit: number
 ): Statement.Fragment => sql`
-  WITH RECURSIVE found (key) AS (
-    SELECT ${above}::text UNION ALL
-    SELECT next.group_key FROM found, LATERAL (
+  WITH RECURSIVE found (prefix, key) AS (
+    SELECT prefix, prefix FROM unnest(${texts(prefixes)}) prefix UNION ALL
+    SELECT prefix, next.group_key FROM found, LATERAL (
       SELECT group_key FROM notifications WHERE account = ${account} AND group_key > found.key AND ${
         sql.literal(mayShow)
       }
       ORDER BY group_key LIMIT 1) next
-    ${below === undefined ? sql`` : sql`WHERE next.group_key < ${below}`}
-  ) SELECT key FROM found OFFSET 1 LIMIT ${limit}`
+    WHERE starts_with(next.group_key, prefix)
+  ) SELECT key FROM found WHERE key <> prefix LIMIT ${limit}`

@@ -7,7 +7,7 @@ import { int8s } from "../../src/db/Statement.ts"
 import { keyOf, matchesFilter } from "../../src/notifications/NotificationRows.ts"
 import { NotificationStore } from "../../src/notifications/NotificationStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
-import { crowd, layer as database, people, post, suspend, withBuffers } from "../Database.ts"
+import { crowd, layer as database, people, post, suspend, withBuffers, withLookups } from "../Database.ts"
 
 const all = { kinds, from: undefined, includeFiltered: false }
 const newest = { before: undefined, after: undefined, limit: 40 }
@@ -97,6 +97,34 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
     120_000
   )
 
+  it.effect(
+    "of a rare kind or of one sender are found without visiting the groups of likes",
+    () =>
+      Effect.gen(function*() {
+        const [store, sql] = [yield* NotificationStore, yield* SqlClient.SqlClient]
+        const [[star, friend], fans] = [yield* people(2), yield* crowd(5_000)]
+        const { id } = yield* post(star)
+        const groupForEach = (kind, senders) => sql`
+        INSERT INTO notifications (account, kind, object, from_account, group_key)
+        SELECT ${star.id}, ${numberOf(kind)}, ${id}, fan, ${kind}::text || '-' || fan || '-1'
+        FROM unnest(${int8s(senders.map((one) => one.id))}) fan`
+        yield* groupForEach("favourite", [friend])
+        yield* groupForEach("reblog", [friend, ...fans.slice(0, 149)])
+        yield* groupForEach("favourite", fans)
+        yield* sql`VACUUM notifications`
+        for (
+          const [filter, length] of [[{ kinds: ["follow"] }, 0], [{ kinds: ["reblog"] }, 40], [{ from: friend.id }, 2]]
+        ) {
+          for (const find of [store.page, store.heads]) {
+            const read = find(star.id, { ...all, ...filter }, newest, groupable)
+            assert.lengthOf(yield* read, length)
+            assert.isAtMost((yield* withLookups(["notifications"], read))[1], 250)
+          }
+        }
+      }),
+    120_000
+  )
+
   it.effect("are paged like a plain reading of all rows (I7)", () =>
     Effect.gen(function*() {
       const random = Seeded.make(inject("oracleSeed"))
@@ -132,7 +160,11 @@ layer(database, { excludeTestServices: true })("a star's notifications", (it) =>
           query = upwards ? { ...query, after: ids[0] } : { ...query, before: ids.at(-1) }
         }
       })
+      const senders = yield* sql`
+        SELECT from_account AS id FROM notifications WHERE account = ${star.id} GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT 2`
       for (const filter of [
+        { ...all, from: senders[0].id },
+        { ...all, from: senders[1].id, kinds: ["favourite", "quote"], includeFiltered: true },
         all,
         { ...all, includeFiltered: true },
         { ...all, kinds: ["quote"] },
