@@ -186,9 +186,9 @@ const walk = (
         FROM walk CROSS JOIN LATERAL (
           SELECT one.*, coalesce(${newer}, one.id) AS head FROM (
             SELECT n.id, ${key} AS key, asked.kind, asked.object, n.from_account, n.created_at
-            FROM notifications n ${MergedKinds.asAsked(sql, filter)}
-            WHERE ${further} AND ${isWithinBudget}
-              AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads)) AND ${matches}
+            FROM ${PageSearch.inOrder(sql, search, sql`${further} AND ${isWithinBudget}`)} n
+            ${MergedKinds.asAsked(sql, filter)}
+            WHERE ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads)) AND ${matches}
             ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
           ) one OFFSET 0
         ) step

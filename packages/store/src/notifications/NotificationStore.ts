@@ -8,7 +8,7 @@ import { type NotificationKind, numberOf } from "@rookery/domain/notifications/N
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
-import { pageBy } from "../db/Paging.ts"
+import { idMax } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { parentAuthorOf } from "../replies/ReplySql.ts"
@@ -58,11 +58,14 @@ export const make = Effect.gen(function*() {
     query: PageSearch.Query
   ): Sql<ReadonlyArray<NotificationRow>> => {
     const search = { account, filter, query, grouped: [] }
+    const { before = idMax, limit, upwards = false } = query
     const found = PageSearch.find<StoredNotification>(sql, search, {
       scan: (isWithinBudget, after) => sql`
         WITH ${ownerOf(sql, account)}
-        SELECT ${sql.literal(columnsAbout("asked"))} FROM notifications n ${MergedKinds.asAsked(sql, filter)}
-        WHERE ${PageSearch.matches(sql, search)} AND ${isWithinBudget} AND ${pageBy(sql, "n.id", { ...query, after })}`,
+        SELECT ${sql.literal(columnsAbout("asked"))}
+        FROM ${PageSearch.inOrder(sql, search, sql`n.id > ${after} AND n.id < ${before} AND ${isWithinBudget}`)} n
+        ${MergedKinds.asAsked(sql, filter)} WHERE ${PageSearch.matches(sql, search)}
+        ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT ${limit}`,
       select: NotificationGroups.selectNotifications(sql, account)
     })
     return Effect.map(found, (rows) => rows.map(notificationOf))

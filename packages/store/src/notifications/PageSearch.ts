@@ -66,6 +66,19 @@ export const matches = (
 export const byId = (sql: SqlClient.SqlClient, account: AccountId, id: string): Statement.Fragment =>
   sql`LATERAL (SELECT * FROM notifications WHERE account = ${account} AND id >= ${sql.literal(id)} ORDER BY id LIMIT 1)`
 
+/**
+ * A subquery for a scan: the person's notifications `n` within `bounds`, in the order of the search. Put other conditions
+ * outside. If the planner sees what they cost, it may read whole indexes to check fewer rows, and then check and sort all
+ * of those. The limit changes no result, but makes it choose a plan that delivers the first row early.
+ */
+export const inOrder = (
+  sql: SqlClient.SqlClient,
+  { account, query }: Search,
+  bounds: Statement.Fragment
+): Statement.Fragment => sql`(
+  SELECT * FROM notifications n WHERE n.account = ${account} AND ${bounds}
+  ORDER BY n.id ${sql.literal(query.upwards === true ? "ASC" : "DESC")} LIMIT ${idMax})`
+
 const ofGroup = "group_key = g.group_key"
 
 /**

@@ -63,12 +63,21 @@ const costs = Effect.fnUntraced(function*(fans) {
 })
 
 layer(database, { excludeTestServices: true })("a star's notifications", (it) => {
-  it.effect("cost about the same at ten times the crowd, and are cleared in slices", () =>
-    Effect.gen(function*() {
-      const fans = yield* crowd(12_000)
-      const [small, large] = [yield* costs(fans.slice(0, 1_200)), yield* costs(fans)]
-      for (const name of Object.keys(small)) assert.isAtMost(large[name], 2 * small[name] + 20, name)
-    }), 120_000)
+  it.effect(
+    "cost about the same at ten times the crowd or after ANALYZE, and are cleared in slices",
+    () =>
+      Effect.gen(function*() {
+        const fans = yield* crowd(12_000)
+        const [small, large] = [yield* costs(fans.slice(0, 1_200)), yield* costs(fans)]
+        for (const name of Object.keys(small)) assert.isAtMost(large[name], 2 * small[name] + 20, name)
+        yield* (yield* SqlClient.SqlClient)`ANALYZE`
+        const analyzed = yield* costs(fans.slice(0, 1_200))
+        for (const name of Object.keys(small)) {
+          assert.isAtMost(analyzed[name], 2 * small[name] + 20, `analyzed, ${name}`)
+        }
+      }),
+    120_000
+  )
 
   it.effect(
     "cost about the same with thirty times the groups of replies, if these are not grouped",
