@@ -60,8 +60,9 @@ export const reachesFollowers = (post: string): string => `(${isOpenToFollowers(
 /** The same, as Postgres writes the condition of an index. */
 export const reachesFollowersInCatalog = `${isOpenToFollowers()} AND (((parts ->> 'group'::text))::bigint IS NULL)`
 
-const follows = (account: string, followee: string): string =>
-  hasRow("follows", `follower = ${account} AND followee = ${followee} AND active`)
+/** With `active` in the `WHERE`, the planner may choose a partial index, and pass all of the account's follows in it. */
+export const follows = (account: string, followee: string): string =>
+  `((SELECT active FROM follows WHERE follower = ${account} AND followee = ${followee}) IS TRUE)`
 
 /** The members of a group are the followers of its account. */
 export const isMember = (account: string, group: string): string => follows(account, group)

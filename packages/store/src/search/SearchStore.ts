@@ -11,9 +11,10 @@ import * as Stems from "@rookery/domain/search/Stems"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { allFollowers } from "../accounts/FollowerSql.ts"
+import { hasRow } from "../db/Lookups.ts"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
-import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
+import { follows, groupOf, isMember, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { followeesOf } from "../relations/FolloweeSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
@@ -85,6 +86,17 @@ interface IdRow {
 const isForOthers = `AND NOT is_remote(h.post_id)
   AND (${isOpen("h")} OR (SELECT ${groupOf("p")} IS NULL FROM posts p WHERE p.id = h.post_id))`
 
+/**
+ * Leaves out most posts that the row `viewer` may not read, since removing them later leaves gaps in pages. The visibility
+ * rules make the final decision. Posts of authors who are not indexable are found like unlisted ones.
+ */
+const readable = `((${isPublic("h")} AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = h.author AND NOT a.indexable))
+  OR h.author = viewer.id OR (${isOpenToFollowers("h")} AND ${follows("viewer.id", "h.author")})
+  OR EXISTS (SELECT FROM post_mentions m WHERE m.account = viewer.id AND m.post_id = h.post_id)
+  OR (EXISTS (SELECT FROM groups) AND ${
+    hasRow("posts p", `p.id = h.post_id AND ${isMember("viewer.id", groupOf("p"))}`)
+  }))`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const span = Effect.map(
     sql<
@@ -96,27 +108,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const endAfter = (millis: number) =>
     sql`SELECT set_config('statement_timeout', ${String(Math.max(1, Math.ceil(millis)))}::text, true)`
 
-  /**
-   * Leaves out most posts that the viewer may not read, since removing them later leaves gaps in pages. The visibility
-   * rules make the final decision. Posts of authors who are not indexable are found like unlisted ones.
-   */
-  const readable = (
-    viewer: AccountId
-  ) => sql`((${sql.literal(isPublic("h"))} AND NOT EXISTS (SELECT FROM accounts a
-    WHERE a.id = h.author AND NOT a.indexable)) OR h.author = ${viewer}
-      OR (${sql.literal(isOpenToFollowers("h"))} AND EXISTS (SELECT FROM follows f
-        WHERE f.follower = ${viewer} AND f.followee = h.author AND f.active))
-      OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = h.post_id)
-      OR (EXISTS (SELECT FROM groups) AND EXISTS (
-        SELECT FROM posts p WHERE p.id = h.post_id AND EXISTS (
-          SELECT FROM follows WHERE follower = ${viewer} AND followee = ${
-            sql.literal(groupOf("p"))
-          } AND active OFFSET 0)
-        OFFSET 0)))`
-
   /** Only the viewer's datacenter knows whether they are a member, so the others take its word. */
-  const findable = ({ group, isForOthers: isAsked = false, viewer }: PostSearch, above: bigint, below: bigint) => {
-    const usual = sql`${readable(viewer)} ${sql.literal(isAsked ? isForOthers : "")}`
+  const findable = ({ group, isForOthers: isAsked = false }: PostSearch, above: bigint, below: bigint) => {
+    const usual = sql.literal(`${readable} ${isAsked ? isForOthers : ""}`)
     return group === undefined ? usual : sql`h.post_id IN (
         SELECT p.id FROM posts p WHERE ${sql.literal(groupOf("p"))} = ${group.id} AND p.deleted_at IS NULL
           AND p.id > ${above} AND p.id < ${below})
@@ -134,7 +128,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       SELECT post_id, author, visibility, version FROM post_search
       WHERE words @@ ${queryOf(search.conditions, times, stemOf)}::text::tsquery
     )
-    SELECT h.post_id AS id, h.version FROM h
+    SELECT h.post_id AS id, h.version FROM h, (SELECT ${search.viewer}::bigint AS id) viewer
     WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${findable(search, above, below)}
       AND NOT ${sql.literal(isSuspended("h.author"))}
     ORDER BY h.post_id ${sql.literal(search.upwards ? "ASC" : "DESC")} LIMIT ${limit}`
