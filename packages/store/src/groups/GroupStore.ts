@@ -117,13 +117,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const where = (condition: Statement.Fragment) =>
     sql<Group>`SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} WHERE ${condition}`
 
-  const isListedFor = (
-    account: AccountId
-  ) => sql`a.disabled_at IS NULL AND g.account = ANY(${followeesOf(sql, account)} || ARRAY(
+  /** Selects from `groups g`. Each `= ANY` replaces a join, which would descend an index for each follow or group. */
+  const listedFor = (account: AccountId) => sql<Group>`
+    WITH listed AS MATERIALIZED (
+      SELECT account FROM groups WHERE account = ANY(${followeesOf(sql, account)} || ARRAY(
         SELECT target FROM follow_requests WHERE account = ${account}
-        UNION ALL SELECT group_id FROM group_invitations i WHERE account = ${account} AND ${sql.literal(isWelcome)}))`
+        UNION ALL SELECT group_id FROM group_invitations i WHERE account = ${account} AND ${sql.literal(isWelcome)})))
+    SELECT ${sql.literal(columns)} FROM groups g WHERE g.account = ANY(ARRAY(
+      SELECT id FROM accounts WHERE id = ANY(ARRAY(TABLE listed)) AND NOT gone AND disabled_at IS NULL))`
+
+  /** The CTE `f`. If it were part of a join, the planner might compare each of the person's follows with each group. */
+  const followsOf = (account: AccountId, groups: ReadonlyArray<AccountId>) =>
+    sql`f AS MATERIALIZED (SELECT * FROM follows WHERE follower = ${account} AND followee = ANY(${int8s(groups)}))`
 
   const memberships = (account: AccountId, groups: ReadonlyArray<AccountId>) => sql<Membership>`
+    WITH ${followsOf(account, groups)}
     SELECT i.id AS "group", CASE WHEN f.active THEN 'member'
         WHEN EXISTS (SELECT FROM blocks WHERE account = i.id AND target = ${account}) THEN 'banned'
         WHEN EXISTS (SELECT FROM follow_requests WHERE account = ${account} AND target = i.id) THEN 'requested'
@@ -133,24 +141,27 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       f.active IS TRUE AND r.former_role IS NOT NULL AS "isStandIn",
       coalesce(f.reblogs, false) AS "inHome", coalesce(f.notify, false) AS notifies
     FROM unnest(${int8s(groups)}) AS i (id)
-    LEFT JOIN follows f ON f.follower = ${account} AND f.followee = i.id AND f.active
+    LEFT JOIN f ON f.followee = i.id AND f.active
     LEFT JOIN group_roles r ON r.group_id = i.id AND r.account = ${account}`
 
   const unread = (account: AccountId, groups: ReadonlyArray<AccountId>) => {
     const posts = sql.literal(`posts p WHERE ${groupOf("p")} = f.followee AND p.deleted_at IS NULL`)
+    const readUpTo = sql.literal(`greatest(m.last_read_id, ${idAt("f.created_at")})`)
     return sql<Unread>`
-      SELECT f.followee AS "group", m.last_read_id AS "lastReadId", (SELECT max(p.id) FROM ${posts}) AS "newestId",
+      WITH ${followsOf(account, groups)}
+      SELECT f.followee AS "group", m.last_read_id AS "lastReadId", newest.id AS "newestId",
         newer.posts, least(cardinality(newer.posts), ${Groups.unreadMax}::int) AS count,
         ARRAY(SELECT post_id FROM important_posts WHERE group_id = f.followee AND NOT ended ORDER BY id DESC) AS important
-      FROM follows f LEFT JOIN group_markers m ON m.account = f.follower AND m.group_id = f.followee
+      FROM f LEFT JOIN group_markers m ON m.account = f.follower AND m.group_id = f.followee
+      CROSS JOIN LATERAL (SELECT (SELECT max(p.id) FROM ${posts}) OFFSET 0) newest (id)
       CROSS JOIN LATERAL (SELECT ARRAY(
-        SELECT p.id FROM ${posts} AND p.id > greatest(m.last_read_id, ${sql.literal(idAt("f.created_at"))})
+        SELECT p.id FROM ${posts} AND newest.id > ${readUpTo} AND p.id > ${readUpTo}
           AND p.author <> ${account} ${
             onlyVisible(sql, { viewer: account, context: "profile", visits: "everyGroup" }, "p.id")
           }
         ORDER BY p.id DESC LIMIT ${2 * Groups.unreadMax}
       ) OFFSET 0) newer (posts)
-      WHERE f.follower = ${account} AND f.followee = ANY(${int8s(groups)}) AND f.active`
+      WHERE f.active`
   }
 
   /**
@@ -243,7 +254,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** With suspended groups, and deleted private ones. `names` are in lower case. */
     byNames: (names: ReadonlyArray<string>) => GroupNames.byNames(sql, names),
     /** The groups that a person is in, has asked to join or is invited to. */
-    ofPerson: (account: AccountId) => where(isListedFor(account)),
+    ofPerson: listedFor,
     /** The largest group first. */
     directory,
     /** A datacenter knows this of its own people, and of its own groups. */
@@ -278,8 +289,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ),
     ownedCount: (account: AccountId): Sql<number> =>
       Effect.map(
-        where(sql`${isListedFor(account)}
-          AND g.account IN (SELECT group_id FROM group_roles WHERE account = ${account} AND role = 'owner')`),
+        sql`${listedFor(account)}
+          AND g.account IN (SELECT group_id FROM group_roles WHERE account = ${account} AND role = 'owner')`,
         (groups) => groups.length
       ),
     unread,
