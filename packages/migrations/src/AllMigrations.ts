@@ -11,7 +11,7 @@ import m0195_staff_decisions from "./0195_staff_decisions.ts"
 import m0196_held_posts from "./0196_held_posts.ts"
 import m0197_required_sign_on from "./0197_required_sign_on.ts"
 import m0198_push_for_renames from "./0198_push_for_renames.ts"
-import m0201_functions from "./0201_functions.ts"
+import m0202_functions from "./0202_functions.ts"
 import m0001_accounts from "./released/0001_accounts.ts"
 import m0002_follows from "./released/0002_follows.ts"
 import m0003_posts from "./released/0003_posts.ts"
@@ -310,5 +310,5 @@ export const migrations = {
   "0196_held_posts": m0196_held_posts,
   "0197_required_sign_on": m0197_required_sign_on,
   "0198_push_for_renames": m0198_push_for_renames,
-  "0201_functions": m0201_functions
+  "0202_functions": m0202_functions
 }

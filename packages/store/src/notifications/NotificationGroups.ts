@@ -159,7 +159,7 @@ const isOncePerSender = `one.kind IN (${
 const walk = (
   sql: SqlClient.SqlClient,
   search: PageSearch.Search,
-  isWithinBudget: Statement.Fragment,
+  source: PageSearch.Source,
   above: Bound
 ) => {
   const { account, filter, grouped } = search
@@ -186,8 +186,7 @@ const walk = (
         FROM walk CROSS JOIN LATERAL (
           SELECT one.*, coalesce(${newer}, one.id) AS head FROM (
             SELECT n.id, ${key} AS key, asked.kind, asked.object, n.from_account, n.created_at
-            FROM ${PageSearch.inOrder(sql, search, sql`${further} AND ${isWithinBudget}`)} n
-            ${MergedKinds.asAsked(sql, filter)}
+            FROM ${source(further)} n ${MergedKinds.asAsked(sql, filter)}
             WHERE ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads)) AND ${matches}
             ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
           ) one OFFSET 0
@@ -203,7 +202,7 @@ const find = <Row extends { readonly id: bigint }>(
   select: Statement.Fragment
 ) =>
   PageSearch.find<Row>(sql, search, {
-    scan: (isWithin, after) => sql`${walk(sql, search, isWithin, after)} ${select}`,
+    scan: (source, after) => sql`${walk(sql, search, source, after)} ${select}`,
     select
   })
 

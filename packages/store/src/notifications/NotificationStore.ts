@@ -60,10 +60,10 @@ export const make = Effect.gen(function*() {
     const search = { account, filter, query, grouped: [] }
     const { before = idMax, limit, upwards = false } = query
     const found = PageSearch.find<StoredNotification>(sql, search, {
-      scan: (isWithinBudget, after) => sql`
+      scan: (source, after) => sql`
         WITH ${ownerOf(sql, account)}
         SELECT ${sql.literal(columnsAbout("asked"))}
-        FROM ${PageSearch.inOrder(sql, search, sql`n.id > ${after} AND n.id < ${before} AND ${isWithinBudget}`)} n
+        FROM ${source(sql`n.id > ${after} AND n.id < ${before}`)} n
         ${MergedKinds.asAsked(sql, filter)} WHERE ${PageSearch.matches(sql, search)}
         ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT ${limit}`,
       select: NotificationGroups.selectNotifications(sql, account)

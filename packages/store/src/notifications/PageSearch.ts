@@ -10,7 +10,7 @@ import { groupable, type NotificationKind, replyGroupPrefix } from "@rookery/dom
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { type Bound, type CursorQuery, idMax, pageBy } from "../db/Paging.ts"
-import { int8s, texts } from "../db/Statement.ts"
+import { texts } from "../db/Statement.ts"
 import type { ShownTo, WithShownTo } from "../posts/ShownTo.ts"
 import { readUpTo } from "./Markers.ts"
 import * as MergedKinds from "./MergedKinds.ts"
@@ -42,7 +42,7 @@ export interface Search {
   readonly grouped: ReadonlyArray<NotificationKind>
 }
 
-/** Notifications that the first scan may pass, and the factor from one budget to the next. */
+/** Notifications that the first scan may pass, more for a page above 100, and the factor from one budget to the next. */
 const firstBudget = 400
 const growth = 4
 
@@ -65,19 +65,6 @@ export const matches = (
 /** Joins a notification that exists. Only the primary key has this order. */
 export const byId = (sql: SqlClient.SqlClient, account: AccountId, id: string): Statement.Fragment =>
   sql`LATERAL (SELECT * FROM notifications WHERE account = ${account} AND id >= ${sql.literal(id)} ORDER BY id LIMIT 1)`
-
-/**
- * A subquery for a scan: the person's notifications `n` within `bounds`, in the order of the search. Put other conditions
- * outside. If the planner sees what they cost, it may read whole indexes to check fewer rows, and then check and sort all
- * of those. The limit changes no result, but makes it choose a plan that delivers the first row early.
- */
-export const inOrder = (
-  sql: SqlClient.SqlClient,
-  { account, query }: Search,
-  bounds: Statement.Fragment
-): Statement.Fragment => sql`(
-  SELECT * FROM notifications n WHERE n.account = ${account} AND ${bounds}
-  ORDER BY n.id ${sql.literal(query.upwards === true ? "ASC" : "DESC")} LIMIT ${idMax})`
 
 const ofGroup = "group_key = g.group_key"
 
@@ -165,33 +152,71 @@ const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter, grouped }: S
   )
 }
 
-/** A filter that keeps all of these kinds leaves too many notifications for a selection. */
-const frequentKinds: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow", "mention"]
-
-/**
- * The ids for a selection. Undefined if there are more than `idsMax`. The order makes Postgres read `notifications_once`.
- * That index has the sender last, so it passes the other senders' entries, but about 150 in a page and without their rows.
- */
-const idsToSelect = (sql: SqlClient.SqlClient, { account, filter }: Search, idsMax: number) => {
-  if (filter.from === undefined && frequentKinds.every((kind) => filter.kinds.includes(kind))) return Effect.undefined
-  const mayBeMerged = MergedKinds.merging.some((kind) => filter.kinds.includes(kind))
-  const kinds = mayBeMerged ? [...filter.kinds, ...MergedKinds.merging] : filter.kinds
-  return Effect.map(
-    sql<{ ids: ReadonlyArray<bigint> }>`
-      SELECT ARRAY(
-        SELECT id FROM notifications WHERE account = ${account} AND kind = ANY(${kindNumbers(kinds)})
-          ${filter.from === undefined ? sql`` : sql`AND from_account = ${filter.from}`}
-        ORDER BY kind, object LIMIT ${idsMax + 1}) AS ids`,
-    ([row]) => row!.ids.length <= idsMax ? row!.ids : undefined
-  )
-}
+/** Makes a subquery for the notifications `n` within the bounds, in the order of the search. */
+export type Source = (bounds: Statement.Fragment) => Statement.Fragment
 
 /** Both select the same rows, with an `id`. */
 interface Statements {
-  /** A scan of the notifications `n` above `after` that meet the condition. */
-  readonly scan: (isWithinBudget: Statement.Fragment, after: Bound) => Statement.Fragment
+  /** A scan of the source's notifications above `after`. */
+  readonly scan: (source: Source, after: Bound) => Statement.Fragment
   /** Follows the CTEs `owner` and `group_heads`. */
   readonly select: Statement.Fragment
+}
+
+/** What each row of a scan also has. An empty page is one row that has only this. */
+interface Attempt {
+  /** Whether the budget was too small for all the notifications that the scan might need. */
+  readonly isCut: boolean
+  readonly after: bigint
+}
+
+/** The notifications that one attempt scans. */
+interface Supply {
+  /** They may use the lower bound `TABLE lowest`. */
+  readonly ctes: Statement.Fragment
+  readonly isCut: Statement.Fragment
+  readonly source: Source
+}
+
+const directionOf = (sql: SqlClient.SqlClient, { upwards }: Query): Statement.Fragment =>
+  sql.literal(upwards === true ? "ASC" : "DESC")
+
+/**
+ * The first notifications in order. The scan's own conditions stay outside the subquery: if the planner sees what they cost,
+ * it may read whole indexes to check fewer rows, and then check and sort all of those. The limit changes no result, but
+ * makes it choose a plan that delivers the first row early.
+ */
+const firstRows = (sql: SqlClient.SqlClient, { account, query }: Search, budget: number): Supply => {
+  const isWithinBudget = query.upwards === true
+    ? sql`n.id < coalesce((TABLE edge), ${idMax})`
+    : sql`n.id > coalesce((TABLE edge), 0)`
+  const inOrder = pageBy(sql, "id", { ...query, after: sql`(TABLE lowest)`, limit: 1 })
+  return {
+    ctes: sql`edge AS MATERIALIZED (
+      SELECT id FROM notifications WHERE account = ${account} AND ${inOrder} OFFSET ${query.limit + budget})`,
+    isCut: sql`EXISTS (TABLE edge)`,
+    source: (bounds) => sql`(
+      SELECT * FROM notifications n WHERE n.account = ${account} AND ${bounds} AND ${isWithinBudget}
+      ORDER BY n.id ${directionOf(sql, query)} LIMIT ${idMax})`
+  }
+}
+
+/** A filter that keeps all of these kinds leaves too many notifications for a selection. */
+const frequentKinds: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow", "mention"]
+
+/** All notifications of the wanted kinds and sender, or none if they exceed the budget. */
+const selection = (sql: SqlClient.SqlClient, { account, filter, query }: Search, budget: number): Supply => {
+  const mayBeMerged = MergedKinds.merging.some((kind) => filter.kinds.includes(kind))
+  const kinds = kindNumbers(mayBeMerged ? [...filter.kinds, ...MergedKinds.merging] : filter.kinds)
+  const isCut = sql`((SELECT count(*) FROM of_kinds) > ${budget})`
+  return {
+    ctes: sql`of_kinds AS MATERIALIZED (
+      SELECT * FROM notifications_of_kinds(${account}, ${kinds}, ${filter.from ?? null}::bigint, ${budget + 1}::int)
+    ), selected AS MATERIALIZED (SELECT * FROM of_kinds WHERE NOT ${isCut} ORDER BY id ${directionOf(sql, query)})`,
+    isCut,
+    source: (bounds) => sql`(
+      SELECT * FROM selected n WHERE ${bounds} ORDER BY n.id ${directionOf(sql, query)} LIMIT ${idMax})`
+  }
 }
 
 /** Returns the page, newest first. The rounds end when the budget covers all the person's notifications, at the latest. */
@@ -200,38 +225,37 @@ export const find = Effect.fnUntraced(function*<Row extends { readonly id: bigin
   search: Search,
   { scan, select }: Statements
 ): Effect.fn.Return<ReadonlyArray<Row>, SqlError.SqlError> {
-  const { account, query } = search
-  const isWithinBudget = query.upwards === true
-    ? sql`n.id < coalesce((TABLE edge), ${idMax})`
-    : sql`n.id > coalesce((TABLE edge), 0)`
+  const { account, filter, query } = search
   const start = query.unreadOnly === true ? readUpTo(sql, account) : query.after ?? 0n
-  const after = sql`(TABLE lowest)`
-  for (let budget = firstBudget;; budget *= growth) {
-    // An empty page is one row of nulls.
-    const scanned = yield* sql<Row & { readonly isCut: boolean; readonly after: bigint }>`
-      WITH lowest AS MATERIALIZED (SELECT ${start}::bigint), edge AS MATERIALIZED (
-        SELECT id FROM notifications WHERE account = ${account} AND ${pageBy(sql, "id", { ...query, after, limit: 1 })}
-        OFFSET ${query.limit + budget})
-      SELECT * FROM (SELECT EXISTS (TABLE edge) AS "isCut", ${after} AS after) bounds
-      LEFT JOIN (${scan(isWithinBudget, after)}) page ON true
-      ORDER BY page.id DESC`
-    const rows = scanned.filter(({ id }) => id !== null)
-    if (rows.length === query.limit || !scanned[0]!.isCut) return rows
-    const bounded = { ...search, query: { ...query, after: scanned[0]!.after } }
-    const byMerge = Effect.map(
-      groupsToMerge(sql, search, budget / rowsPerGroup),
-      (keys) => keys && sql<Row>`${merge(sql, bounded, keys)} ${select}`
+  const attempt = ({ ctes, isCut, source }: Supply) =>
+    Effect.map(
+      sql<Row & Attempt>`
+        WITH lowest AS MATERIALIZED (SELECT ${start}::bigint), ${ctes}
+        SELECT * FROM (SELECT ${isCut} AS "isCut", (TABLE lowest) AS after) bounds
+        LEFT JOIN (${scan(source, sql`(TABLE lowest)`)}) page ON true
+        ORDER BY page.id DESC`,
+      (found) => {
+        const rows = found.filter(({ id }) => id !== null)
+        return { page: rows.length === query.limit || !found[0]!.isCut ? rows : undefined, after: found[0]!.after }
+      }
     )
-    const bySelection = Effect.map(
-      idsToSelect(sql, search, budget * growth),
-      (ids) =>
-        ids &&
-        sql<Row>`SELECT * FROM (${scan(sql`n.id = ANY(${int8s(ids)})`, bounded.query.after)}) page ORDER BY id DESC`
+  const isNarrow = frequentKinds.some((kind) => !filter.kinds.includes(kind))
+  for (let budget = Math.max(firstBudget, growth * query.limit);; budget *= growth) {
+    const { after, page } = yield* attempt(firstRows(sql, search, budget))
+    if (page !== undefined) return page
+    const bySelection = Effect.map(attempt(selection(sql, search, budget * growth)), ({ page }) => page)
+    const byMerge = Effect.flatMap(
+      groupsToMerge(sql, search, budget / rowsPerGroup),
+      (keys) =>
+        keys === undefined
+          ? Effect.undefined
+          : sql<Row>`${merge(sql, { ...search, query: { ...query, after } }, keys)} ${select}`
     )
     // A merge passes the notifications of all other senders.
-    for (const way of search.filter.from === undefined ? [byMerge, bySelection] : [bySelection, byMerge]) {
-      const page = yield* way
-      if (page !== undefined) return yield* page
+    const ways = filter.from !== undefined ? [bySelection, byMerge] : isNarrow ? [byMerge, bySelection] : [byMerge]
+    for (const way of ways) {
+      const found = yield* way
+      if (found !== undefined) return found
     }
   }
 })

@@ -267,6 +267,16 @@ BEGIN
   RETURN FOUND;
 END $$;
 
+-- A person's notifications of these kinds, from anybody if the sender is null. It may not sort, so only notifications_once
+-- will do. That index has the sender last, so other senders' entries are passed, but without reading their rows.
+CREATE FUNCTION notifications_of_kinds(receiver bigint, kinds smallint[], sender bigint, most integer)
+RETURNS SETOF notifications LANGUAGE plpgsql STABLE SET enable_sort TO 'off' SET jit TO 'off' AS $$
+BEGIN
+  RETURN QUERY SELECT * FROM notifications WHERE account = receiver AND kind = ANY (kinds)
+    AND from_account BETWEEN coalesce(sender, 0) AND coalesce(sender, 9223372036854775807)
+  ORDER BY kind, object, from_account LIMIT most;
+END $$;
+
 -- The next people of a fan-out, by descending place, and what each is notified of. A quoter who may not see the post is null.
 CREATE FUNCTION audience_slice(work notification_fanouts, size integer, OUT places bigint[], OUT people bigint[], OUT objects bigint[])
 RETURNS record LANGUAGE plpgsql STABLE SET enable_sort TO 'off' SET jit TO 'off' AS $$

@@ -849,6 +849,18 @@ BEGIN
   END IF;
   RETURN greatest(result, keeps_out(receiver, other)::int);
 END $function$`,
+  `CREATE OR REPLACE FUNCTION notifications_of_kinds(receiver bigint, kinds smallint[], sender bigint, most integer)
+ RETURNS SETOF notifications
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_sort TO 'off'
+ SET jit TO 'off'
+AS $function$
+BEGIN
+  RETURN QUERY SELECT * FROM notifications WHERE account = receiver AND kind = ANY (kinds)
+    AND from_account BETWEEN coalesce(sender, 0) AND coalesce(sender, 9223372036854775807)
+  ORDER BY kind, object, from_account LIMIT most;
+END $function$`,
   `CREATE OR REPLACE FUNCTION notified_of_comments(root bigint, thread bigint)
  RETURNS bigint[]
  LANGUAGE plpgsql
