@@ -97,8 +97,12 @@ const withLike = (known: Known, post: bigint, since: number): Known | undefined 
   if (known.loadedAt >= since - Limits.clockSkewMillisMax || known.words.length >= wordsMax) return undefined
   const at = search(known.words, post)
   const entry = [Snowflake.high(post), Snowflake.low(post), actionsWith(known, post) | actions.liked]
-  const words = Array.from(known.words).toSpliced(at < 0 ? ~at : at, at < 0 ? 0 : postWords, ...entry)
-  return { ...known, words: Uint32Array.from(words) }
+  const [from, to] = at < 0 ? [~at, ~at] : [at, at + postWords]
+  const words = new Uint32Array(from + postWords + known.words.length - to)
+  words.set(known.words.subarray(0, from))
+  words.set(entry, from)
+  words.set(known.words.subarray(to), from + postWords)
+  return { ...known, words }
 }
 
 const names = ["liked", "reposted", "bookmarked", "voted"] as const
