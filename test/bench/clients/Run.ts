@@ -65,7 +65,7 @@ export const serve = Effect.fnUntraced(function*(
 
 export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions, seed: number) {
   const { people } = data
-  const { measure, port } = yield* serve(data, yield* data.copy, plan, options)
+  const { measure, port } = yield* serve(data, yield* data.copyFor(plan.checkout), plan, options)
   const random = Seeded.make(seed)
   const homes = people.map(({ token }) => homeOf(port, token))
   const anyHome = (): Request => random.pick(homes)
@@ -90,7 +90,7 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
 /** Sends the same reads, posts and likes to the bare server. */
 export const runBare = Effect.fnUntraced(function*(data: Data, plan: Omit<RunPlan, "checkout">, options: BenchOptions) {
   const { people } = data
-  const server = yield* BareFeed.start({ url: yield* data.copy, people })
+  const server = yield* BareFeed.start({ url: yield* data.copyFor(), people })
   const measure = phasesOf(server, data, options, plan.warmSeconds)
   const random = Seeded.make(options.seed)
   const homes = people.map(({ token }) => homeOf(server.port, token))

@@ -141,7 +141,7 @@ const readForYou = Effect.fnUntraced(function*(server: Server, url: string, { pe
 
 export const run = Effect.fnUntraced(function*(data: Data, plan: WirePlan, options: BenchOptions, seed: number) {
   const random = Seeded.make(seed)
-  const url = yield* data.copy
+  const url = yield* data.copyFor(plan.checkout)
   yield* rewriteTexts(url, data, random)
   const server = yield* serve(data, url, plan, options, { WEB_APP: "false" })
   const reads = plan.parts.includes("compression") ? yield* readHomes(server, data, random) : []
