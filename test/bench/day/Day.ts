@@ -5,7 +5,7 @@ import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, partsOf, rates, whole } from "../harness/Bench.ts"
 import { microsOf } from "../harness/ProcessCpu.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
-import { homeQueries } from "../million/bare/HomeQueries.ts"
+import * as HomeQueries from "../million/bare/HomeQueries.ts"
 import * as Data from "../million/Data.ts"
 import { type DataSet, dataSets } from "../million/DataSets.ts"
 import * as Server from "../million/Server.ts"
@@ -34,10 +34,7 @@ const setWith = (follows: number): DataSet => ({
 const start = Effect.fnUntraced(function*(data: Data.Data, subject: Subject, follows: number, options: BenchOptions) {
   const checkout = subject === "checkout" ? otherCheckout(options) : undefined
   const { folder } = yield* data.copyFor(checkout, "fresh")
-  // The query that `stars` finds cheapest for many followees pays only where they fill a page in a day.
-  if (subject === "bare") {
-    return yield* Server.startBare(folder, follows > 50 ? homeQueries.range : homeQueries.lookups, true)
-  }
+  if (subject === "bare") return yield* Server.startBare(folder, HomeQueries.bestFor(follows), true)
   return yield* Server.start(folder, checkout, options, {
     ...Server.steadySettings,
     NODE_OPTIONS: `--import=${new URL("cacheClock.ts", import.meta.url).href}`,

@@ -36,6 +36,7 @@ interface Loaded {
   readonly seed: number
   readonly isOld?: boolean
   readonly machines?: number | undefined
+  readonly follows?: number | undefined
   readonly at: number
   readonly migrations: string
 }
@@ -75,7 +76,7 @@ const upgrade = Effect.fnUntraced(function*(folder: string, checkout: string | u
 }, Effect.scoped)
 
 export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
-  const people = (plan.set.makePeople ?? People.make)(plan.people, plan.seed)
+  const people = plan.set.makePeople?.(plan.people, plan.seed) ?? People.make(plan.people, plan.seed, plan.set.follows)
   const [source, description] = [join(plan.folder, "loaded"), join(plan.folder, "loaded.json")]
   mkdirSync(plan.folder, { recursive: true })
   if (!existsSync(description)) {
@@ -85,6 +86,7 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
       seed: plan.seed,
       isOld: plan.set.isOld,
       machines: plan.set.machines?.length,
+      follows: plan.set.follows,
       at: Date.now(),
       migrations: migrationsOf(plan.checkout)
     }
@@ -96,7 +98,8 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
   if (loaded.people !== plan.people || loaded.seed !== plan.seed) {
     return yield* refuse(`has ${loaded.people} people and the seed ${loaded.seed}`)
   }
-  if ((loaded.isOld === true) !== plan.set.isOld || loaded.machines !== plan.set.machines?.length) {
+  const { follows, isOld, machines } = plan.set
+  if ((loaded.isOld === true) !== isOld || loaded.machines !== machines?.length || loaded.follows !== follows) {
     return yield* refuse("is of another set")
   }
   if (ageHours > ageHoursMax) return yield* refuse(`is older than ${ageHoursMax} hours`)

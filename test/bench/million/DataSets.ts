@@ -11,6 +11,8 @@ export interface DataSet {
   readonly isOld: boolean
   /** The machine numbers of people and their posts. By default all have one, and so cannot be separated. */
   readonly machines?: ReadonlyArray<number>
+  /** How many others a person follows on average. By default as in `People.ts`. */
+  readonly follows?: number
   /** By default that of `People.ts`. */
   readonly makePeople?: (count: number, seed: number) => People
 }

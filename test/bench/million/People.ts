@@ -2,7 +2,7 @@
 import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import * as Seeded from "@rookery/testkit/Seeded"
 
-const followsPerPerson = 20
+export const usualFollows = 20
 
 /** Shares of the people by rank, and of all posts and visits that they make. */
 const classes = { regular: [0, 0.01], occasional: [0.01, 0.1], rare: [0.1, 1] } as const
@@ -18,7 +18,7 @@ export interface People {
   readonly anyFollowed: (random: Seeded.Seeded, person: number, place: number) => number
 }
 
-export const make = (count: number, seed: number): People => {
+export const make = (count: number, seed: number, followsPerPerson = usualFollows): People => {
   // Rows of popular accounts are not next to each other in a real database.
   const byRank = Uint32Array.from(Seeded.shuffled(Seeded.make(seed), Array.from({ length: count }, (_, i) => i)))
   const at = (share: number): number => byRank[Math.floor(share * count)]!

@@ -9,6 +9,7 @@ import { requirePeakMemory } from "../harness/PeakMemory.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import * as Data from "../million/Data.ts"
 import { type DataSet, dataSets } from "../million/DataSets.ts"
+import { usualFollows } from "../million/People.ts"
 import { otherCheckout } from "../neighbours/Server.ts"
 import * as Kinds from "./Kinds.ts"
 import * as Measurement from "./Measurement.ts"
@@ -61,6 +62,7 @@ const planOf = (options: BenchOptions) => {
     parts: partsOf(options, allParts),
     kinds: choiceOf(options, "kinds", Kinds.names, Kinds.names.join()),
     people: Math.max(peopleMin, Math.round(set.people * options.scale)),
+    follows: whole(options, "follows", usualFollows),
     rate: rates(options, "rate", [full.rate])[0]!,
     rates: rates(options, "rates", full.rates),
     seconds: rates(options, "minutes", [full.minutes])[0]! * 60,
@@ -122,13 +124,21 @@ const measureServer = Effect.fnUntraced(
 
 const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const plan = planOf(options)
-  const { checkout, people } = plan
+  const { checkout, follows, people } = plan
   yield* requirePeakMemory
   yield* requireOpenFiles(plan.streams + visitSockets)
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   const folder = resolve(options.more.get("keep") ?? (yield* temporaryFolder))
-  const data = yield* Data.prepare({ set, months: 0, people, seed: options.seed, checkout, folder })
+  const data = yield* Data.prepare({
+    set: { ...set, follows },
+    months: 0,
+    people,
+    seed: options.seed,
+    checkout,
+    folder
+  })
   const isFullSize = people >= set.people && plan.rate >= full.rate && plan.streams >= full.streams &&
+    follows === usualFollows &&
     plan.cacheMegabytes === full.cache && plan.memoryMegabytes === full.memory
   const results: PeakData = { people, isFullSize, measurements: [], kinds: [], streams: [] }
   for (const name of plan.servers) {
@@ -155,6 +165,7 @@ export const peak: Bench = {
     kinds: `requests that the part kinds measures, each alone: ${Kinds.names.join(", ")} (all)`,
     minutes: `length of clients; plain takes half, and each rate has the requests of a quarter (${full.minutes})`,
     force: "yes: a part without a major collection in two thirds of its time gets a forced one (yes)",
+    follows: `how many others a person follows on average (${usualFollows})`,
     rate: `requests a second at the peak (${full.rate})`,
     rates: `rising rates, which end when two in a row are too high (${full.rates.join(",")})`,
     warm: `seconds of traffic before each measurement (${full.warm})`,

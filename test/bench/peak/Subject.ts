@@ -3,7 +3,7 @@ import { Effect, Result } from "effect"
 import { join } from "node:path"
 import { say } from "../cluster/BenchCluster.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
-import { homeQueries } from "../million/bare/HomeQueries.ts"
+import * as HomeQueries from "../million/bare/HomeQueries.ts"
 import type { Data } from "../million/Data.ts"
 import * as Server from "../million/Server.ts"
 import * as Statements from "../million/Statements.ts"
@@ -15,7 +15,9 @@ import * as WarmUp from "./WarmUp.ts"
 export const names = ["bare", "rookery", "checkout"] as const
 export type Name = (typeof names)[number]
 
-export interface Machine {
+export interface Plan {
+  /** How many others a person follows on average. */
+  readonly follows: number
   /** For Node and Postgres together, with the file cache. 0 for no limit. */
   readonly memoryMegabytes: number
   readonly cacheMegabytes: number
@@ -24,17 +26,17 @@ export interface Machine {
 export const checkoutOf = (name: Name, options: BenchOptions): string | undefined =>
   name === "checkout" ? otherCheckout(options) : undefined
 
-export const start = Effect.fnUntraced(function*(name: Name, data: Data, machine: Machine, options: BenchOptions) {
+export const start = Effect.fnUntraced(function*(name: Name, data: Data, plan: Plan, options: BenchOptions) {
   const checkout = checkoutOf(name, options)
   const { earlierRuns, folder } = yield* data.copyFor(checkout)
-  const limited = machine.memoryMegabytes === 0
+  const limited = plan.memoryMegabytes === 0
     ? Result.fail("no limit was asked for")
-    : yield* Effect.result(MemoryLimit.make(machine.memoryMegabytes * 2 ** 20))
+    : yield* Effect.result(MemoryLimit.make(plan.memoryMegabytes * 2 ** 20))
   const limit = Result.getOrUndefined(limited)
   const heap = yield* Heap.make(limit?.processesFile)
-  const settings = { ...heap.environment, CACHE_MEGABYTES_MAX: `${machine.cacheMegabytes}` }
+  const settings = { ...heap.environment, CACHE_MEGABYTES_MAX: `${plan.cacheMegabytes}` }
   const server: Server.Server = yield* name === "bare"
-    ? Server.startBare(folder, homeQueries.lookups, true, heap.environment)
+    ? Server.startBare(folder, HomeQueries.bestFor(plan.follows), true, heap.environment)
     : Server.start(folder, checkout, options, settings, true)
   yield* WarmUp.setMarkers(server.postgresUrl)
   if (limit !== undefined) {
@@ -66,7 +68,7 @@ export const start = Effect.fnUntraced(function*(name: Name, data: Data, machine
     nextSeed: () => seed += 2,
     countStatements: yield* Statements.counter(server.statisticsUrl),
     memory: Result.match(limited, {
-      onSuccess: () => `limited to ${machine.memoryMegabytes} MiB with Postgres and the file cache`,
+      onSuccess: () => `limited to ${plan.memoryMegabytes} MiB with Postgres and the file cache`,
       onFailure: (reason) => `NOT limited, so the whole database may be in the file cache (${reason})`
     })
   }

@@ -83,3 +83,6 @@ export const homeQueries = {
     indexes: { ...byAuthor, bare_newest: `posts (id DESC) INCLUDE (author, ${included}) WHERE ${isLive}` }
   }
 } satisfies Record<string, HomeQuery>
+
+/** The query that `stars` finds cheapest for many followees pays only where they fill a page in a day. */
+export const bestFor = (follows: number): HomeQuery => follows > 50 ? homeQueries.range : homeQueries.lookups
