@@ -91,8 +91,8 @@ export const shed = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, other:
     SELECT id FROM posts p WHERE ${these} AND (${sql.literal(isSearchedHere)}) IS NOT TRUE`
   yield* removeFromIndex(sql, unindexed.map(({ id }) => id))
   yield* sql`
-    DELETE FROM post_tags t USING posts p
-    WHERE ${these} AND t.post_id = ANY(${int8s(ids)}) AND t.post_id = p.id AND (${sql.literal(keepsTag)}) IS NOT TRUE`
+    DELETE FROM post_tags t WHERE post_id = ANY(${int8s(ids)}) AND is_remote(post_id)
+      AND ${sql.literal(hasRow("posts p", `p.id = t.post_id AND (${keepsTag}) IS NOT TRUE`))}`
   // A repost locks its original. The deletion is a later statement, so that it sees a repost that has just committed.
   const locked = yield* sql<{ id: bigint }>`
     SELECT id FROM posts p WHERE ${these} AND ${sql.literal(isUnneeded)} ORDER BY id FOR UPDATE OF p`
