@@ -21,6 +21,8 @@ const fill = Effect.fnUntraced(function*(names: Names.Names) {
     [...Story.community(names), ...Story.groups(names), ...Story.viewers(names)]
   )
   yield* sql`UPDATE accounts SET admin = true, role = 'owner' WHERE id = ${BigInt(owner.id)}`
+  // Each statement above wrote one kind of post. A real server stores posts in the order of their ids.
+  yield* sql`CLUSTER posts USING posts_pkey`
   yield* sql`VACUUM`
   yield* sql.withTransaction(
     Effect.andThen(sql.unsafe(`SET LOCAL default_statistics_target = ${statisticsTarget}`), sql`ANALYZE`)
