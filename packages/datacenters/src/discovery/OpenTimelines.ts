@@ -1,9 +1,8 @@
 /** Merges the pages of public, hashtag and link timelines of all datacenters. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { boundsOf, type PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as PartialAnswers from "@rookery/front/datacenters/PartialAnswers"
 import type { Discovery } from "@rookery/front/read/Discovery"
-import { boundsOf } from "@rookery/store/db/Paging"
 import { Effect } from "effect"
 import * as DiscoveryRequests from "../messages/requests/DiscoveryRequests.ts"
 import { postsMax } from "../messages/requests/ReadRequests.ts"

@@ -16,6 +16,13 @@ export interface PageQuery {
   readonly limit: number
 }
 
+/** The direction of a page, and its exclusive bounds. */
+export const boundsOf = (query: PageQuery) => ({
+  upwards: query.minId > 0n,
+  above: query.minId > query.sinceId ? query.minId : query.sinceId,
+  below: query.maxId ?? Snowflake.idMax
+})
+
 export interface Entry {
   readonly id: bigint
   readonly authorNo: number

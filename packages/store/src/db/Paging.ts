@@ -1,5 +1,4 @@
 /** The SQL for one page of a list. All lists with cursors of their own use it, so they all page by the same rule. */
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "./Lookups.ts"
 
@@ -18,13 +17,6 @@ export interface CursorQuery {
 export type Bound = bigint | Statement.Fragment
 
 export const idMax = 9_223_372_036_854_775_807n
-
-/** The direction of a page of posts, and its exclusive bounds. */
-export const boundsOf = (query: PageQuery) => ({
-  upwards: query.minId > 0n,
-  above: query.minId > query.sinceId ? query.minId : query.sinceId,
-  below: query.maxId ?? idMax
-})
 
 /** Condition, order and limit of a page. Put it at the end of the `WHERE`. `column` has the cursors. */
 export const pageBy = (

@@ -50,6 +50,10 @@ export const deliveredBy = (sql: SqlClient.SqlClient, { reader, rest, source }: 
   return sql`(${ofPerson}) UNION ALL (${sql.literal(ofGroup)} ${rest})`
 }
 
+/** The account that delivers the row `post` by the rules of `deliveredBy`, or NULL. `reader` may be NULL. */
+export const sourceOf = (post: string, reader: string): string =>
+  `CASE WHEN ${post}.author = ${reader} OR ${reachesFollowers(post)} THEN ${post}.author ELSE ${groupOf(post)} END`
+
 /** Condition: the account takes notifications about the row `post`, as far as a block or a mute of its group decides. */
 export const hearsGroupOf = (account: string, post: string): string =>
   `(${post}.author = ${account} OR silences_group(${account}, ${groupOf(post)}) IS NOT TRUE)`

@@ -4,11 +4,10 @@
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { boundsOf, type PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Trends from "@rookery/domain/trends/Trends"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import { boundsOf } from "../db/Paging.ts"
 import { float8s, int8s, operation, operations, type Stored, texts } from "../db/Statement.ts"
 import { accountsPerDay, dailyUsages, withOthers } from "../hashtags/TagUsage.ts"
 import { isKeptOutOfTrends } from "../moderation/sanctions/Restrictions.ts"

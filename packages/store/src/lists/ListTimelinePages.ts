@@ -4,10 +4,10 @@ import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { boundsOf, idMax } from "../db/Paging.ts"
-import { deliveredBy } from "../groups/GroupSql.ts"
+import type { Sql } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
-import { onlyVisible } from "../posts/ShownToSql.ts"
+import * as ShownPages from "../timelines/ShownPages.ts"
+import * as SourcePages from "../timelines/SourcePages.ts"
 
 export interface ListSettings {
   readonly title: string
@@ -29,47 +29,30 @@ const mayShowReply = (
 ): Statement.Fragment => {
   switch (repliesPolicy) {
     case "list":
-      return sql`EXISTS (SELECT FROM list_members a WHERE a.list = ${id} AND a.account = p.reply_to_author)`
+      return sql`p.reply_to_author IN (SELECT account FROM list_members WHERE list = ${id})`
     case "followed":
       return shownTo === undefined
         ? sql`true`
-        : sql`EXISTS (SELECT FROM follows a WHERE a.follower = ${owner} AND a.followee = p.reply_to_author AND a.active)`
+        : sql`p.reply_to_author IN (SELECT followee FROM follows WHERE follower = ${owner} AND active)`
     case "none":
       return sql`false`
   }
 }
 
-/**
- * Returns a page, newest first. A short page is the end. First reads only the nearest post of each member, as home
- * timelines do (TimelineStore.ts).
- */
-export const page = (sql: SqlClient.SqlClient, list: List, query: PageQuery & WithShownTo) => {
-  const { above, below, upwards } = boundsOf(query)
-  const order = sql.literal(`ORDER BY id ${upwards ? "ASC" : "DESC"}`)
-  const conditions = sql`AND p.id > ${above} AND p.id < ${below}
-      AND (p.reply_to IS NULL OR p.author = ${list.owner} OR p.reply_to_author IN (p.author, ${list.owner}) OR ${
-        mayShowReply(sql, list, query)
-      })
-      ${onlyVisible(sql, query.shownTo, "p.id")}`
-  const listed = (end: Statement.Fragment) => deliveredBy(sql, { source: "m.account", rest: sql`${conditions} ${end}` })
+/** Returns a page, newest first. A short page is the end. */
+export const page = (
+  sql: SqlClient.SqlClient,
+  list: List,
+  query: PageQuery & WithShownTo
+): Sql<ReadonlyArray<PostId>> => {
+  const members: SourcePages.Sources = {
+    accounts: sql`SELECT account FROM list_members WHERE list = ${list.id}`,
+    condition: sql`AND (p.reply_to IS NULL OR p.author = ${list.owner} OR p.reply_to_author IN (p.author, ${list.owner})
+      OR ${mayShowReply(sql, list, query)})`,
+    isForIdsOnly: true
+  }
   return Effect.map(
-    sql<{ id: PostId }>`
-      WITH boundary AS MATERIALIZED (
-        SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
-          SELECT e.id FROM list_members m CROSS JOIN LATERAL (${listed(sql`${order} LIMIT 1`)}) e
-          WHERE m.list = ${list.id} ${order} LIMIT ${query.limit}
-        ) nearest
-      ), edge AS MATERIALIZED (
-        SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM boundary
-      )
-      SELECT e.id FROM list_members m CROSS JOIN LATERAL (
-        ${
-          listed(
-            sql`AND p.id ${sql.literal(upwards ? "<=" : ">=")} (SELECT id FROM edge) ${order} LIMIT ${query.limit}`
-          )
-        }
-      ) e
-      WHERE m.list = ${list.id} ${order} LIMIT ${query.limit}`,
-    (rows) => (upwards ? rows.toReversed() : rows).map((row) => row.id)
+    ShownPages.page(sql, query, (part) => SourcePages.page(sql, members, part)),
+    (entries) => entries.map(({ id }) => id as PostId)
   )
 }

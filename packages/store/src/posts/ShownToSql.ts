@@ -9,6 +9,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { isLimited, isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
 import {
+  follows,
   groupOf,
   hasRemoteRoot,
   isInAudience,
@@ -63,26 +64,42 @@ const readable = (sql: SqlClient.SqlClient, to: ShownTo, post: "shown" | "origin
     AND ${sql.literal(isInAudience("viewer.id", post, hasRemoteRoot(post)))}`
 }
 
+/**
+ * Condition: `value` is in a set of the viewer's, which the statement reads once, into a hash table. Without `IS TRUE`
+ * the planner may make it a join, and walk the whole set for each post.
+ */
+const isIn = (sql: SqlClient.SqlClient, value: string, set: Statement.Fragment): Statement.Fragment =>
+  sql`(${sql.literal(value)} IN (${set})) IS TRUE`
+
 /** Condition: the post has a hashtag that the viewer follows. */
-const isInFollowedTag = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`EXISTS (
-    SELECT FROM followed_tags g JOIN post_tags t ON t.post_id = shown.id AND t.tag = g.tag
-      AND ${sql.literal(isPublic("t"))} WHERE g.account = ${viewer})`
+const isInFollowedTag = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => {
+  const followed = sql`SELECT tag FROM followed_tags WHERE account = ${viewer}`
+  return sql`(EXISTS (${followed}) AND EXISTS (
+    SELECT FROM post_tags t WHERE t.post_id = shown.id AND ${sql.literal(isPublic("t"))} IS TRUE
+      AND ${isIn(sql, "t.tag", followed)} OFFSET 0))`
+}
 
 /**
  * Condition: the post mentions nobody whom the viewer blocks or mutes. Mentions of people in other datacenters are
  * unknown here.
  */
-const mentionsNobodyHidden = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`NOT EXISTS (
-    SELECT FROM post_mentions n WHERE n.post_id IN (shown.id, shown.repost_of) AND n.account IN (
-      SELECT target FROM blocks WHERE account = ${viewer}
-      UNION ALL SELECT target FROM mutes m WHERE account = ${viewer} AND ${sql.literal(isMuteActive)}))`
+const mentionsNobodyHidden = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => {
+  const hidden = sql`SELECT target FROM blocks WHERE account = ${viewer} UNION ALL ${mutedBy(sql, viewer, "target")}`
+  return sql`NOT (EXISTS (${hidden}) AND EXISTS (
+    SELECT FROM post_mentions n WHERE n.post_id IN (shown.id, shown.repost_of) AND ${
+      isIn(sql, "n.account", hidden)
+    } OFFSET 0))`
+}
+
+const followedBy = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment =>
+  sql`SELECT followee FROM follows WHERE follower = ${viewer} AND active`
 
 /** Condition: the post is no reply, or a reply to the author, to the viewer, or to somebody whom the viewer follows. */
 const isWantedReply = (
   sql: SqlClient.SqlClient,
   viewer: AccountId
-): Statement.Fragment => sql`(shown.reply_to_author IS NULL OR shown.reply_to_author IN (shown.author, ${viewer}) OR EXISTS (
-    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.reply_to_author AND f.active))`
+): Statement.Fragment => sql`(shown.reply_to_author IS NULL OR shown.reply_to_author IN (shown.author, ${viewer})
+    OR ${isIn(sql, "shown.reply_to_author", followedBy(sql, viewer))})`
 
 /**
  * Condition: the options of the viewer's follow allow the post. They may exclude reposts and languages, and a group
@@ -92,13 +109,17 @@ const matchesFollowOptions = (
   sql: SqlClient.SqlClient,
   viewer: AccountId,
   place: DisplayContext
-): Statement.Fragment => sql`NOT EXISTS (
-    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = coalesce(${
-      sql.literal(groupOf("shown"))
-    }, shown.author) AND f.active AND (
+): Statement.Fragment => {
+  const source = `coalesce(${groupOf("shown")}, shown.author)`
+  const withOptions = sql`(${followedBy(sql, viewer)} AND NOT reblogs)
+    UNION ALL (${followedBy(sql, viewer)} AND languages IS NOT NULL)`
+  return sql`NOT (${isIn(sql, source, withOptions)} AND EXISTS (
+    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = ${sql.literal(source)} AND (
       ((shown.repost_of IS NOT NULL OR (${place === "home"} AND f.followee <> shown.author)) AND NOT f.reblogs)
       OR (cardinality(f.languages) > 0 AND
-        CASE WHEN shown.repost_of IS NULL THEN shown.language ELSE (SELECT original.language FROM post_by_id(shown.repost_of) original) END <> ALL(f.languages))))`
+        CASE WHEN shown.repost_of IS NULL THEN shown.language ELSE (SELECT original.language FROM post_by_id(shown.repost_of) original) END <> ALL(f.languages)))
+    OFFSET 0))`
+}
 
 /**
  * Returns `AND …` with the rules of home timelines and lists. Each list chooses replies in its own way, so they are not
@@ -121,10 +142,9 @@ const notWithheld = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment 
   sql`AND (NOT ${sql.literal(isLimited("shown.author"))} ${
     to.viewer === undefined ?
       sql`` :
-      sql`${orOversees(sql, to)} OR shown.author = viewer.id OR ${
-        sql.literal(isMessageOrInPrivateGroup("shown"))
-      } OR EXISTS (
-      SELECT FROM follows f WHERE f.follower = viewer.id AND f.followee = shown.author AND f.active)`
+      sql`${orOversees(sql, to)} OR shown.author = viewer.id OR ${sql.literal(isMessageOrInPrivateGroup("shown"))} OR ${
+        sql.literal(follows("viewer.id", "shown.author"))
+      }`
   })`
 
 const shownColumns = "id, author, author_no, visibility, deleted_at, parts, language, reply_to_author, repost_of"

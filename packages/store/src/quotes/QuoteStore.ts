@@ -3,10 +3,10 @@
  * `functions.sql` keep counts and notifications.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { boundsOf, type PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
-import { boundsOf, newestFirst, pageBy } from "../db/Paging.ts"
+import { newestFirst, pageBy } from "../db/Paging.ts"
 import { operations } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
 import { isInAudience, isInGroup } from "../posts/AudienceSql.ts"

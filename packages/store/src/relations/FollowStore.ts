@@ -194,8 +194,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const relations = (viewer: AccountId, others: ReadonlyArray<AccountId>) => sql<RelationRow>`
     SELECT a.id,
-      EXISTS (SELECT FROM follows WHERE follower = ${viewer} AND followee = a.id AND active) AS following,
-      EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active OFFSET 0) AS "followedBy"
+      (SELECT active FROM follows WHERE follower = ${viewer} AND followee = a.id) IS TRUE AS following,
+      (SELECT active FROM follows WHERE follower = a.id AND followee = ${viewer}) IS TRUE AS "followedBy"
     FROM accounts a WHERE a.id = ANY(${int8s(others)})`
 
   const page =

@@ -1,4 +1,5 @@
 /** Blocks and mutes as SQL conditions, for statements that cannot leave them to the visibility rules. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 
 type Part = Statement.Fragment | string
@@ -18,9 +19,14 @@ export const blockedText = (one: string, other: string): string =>
 /** Condition: the mute `m` has not expired. */
 export const isMuteActive = "(m.expires_at IS NULL OR m.expires_at > now())"
 
-/** Condition: `reader` mutes `author`. Both are column names. */
-export const mutedText = (reader: string, author: string): string =>
-  `EXISTS (SELECT FROM mutes m WHERE m.account = ${reader} AND m.target = ${author} AND ${isMuteActive})`
+/**
+ * Selects as `followee` whom the reader follows, and neither mutes nor has in an exclusive list. `NOT IN` reads each of
+ * these sets once, where `NOT EXISTS` would take a lookup for each follow.
+ */
+export const followeesInHome = (sql: SqlClient.SqlClient, reader: AccountId): Statement.Fragment => sql`
+  SELECT followee FROM follows WHERE follower = ${reader} AND active
+    AND followee NOT IN (SELECT target FROM mutes m WHERE account = ${reader} AND ${sql.literal(isMuteActive)})
+    AND followee NOT IN (SELECT account FROM list_members WHERE owner = ${reader} AND exclusive)`
 
 /**
  * Condition: an exclusive list of `reader` keeps the posts of `author` out of their home timeline. Both are column

@@ -10,6 +10,7 @@ import { newestFirst, peopleBy } from "../db/Paging.ts"
 import { int4s, int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
+import { follows } from "../posts/AudienceSql.ts"
 import type { AccountPage, PeopleQuery } from "./FollowStore.ts"
 import { change } from "./RelationChange.ts"
 import { isMuteActive } from "./RelationRules.ts"
@@ -127,7 +128,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     follow_requests: `NOT ${isSuspended("m.account")}`,
     mutes: isMuteActive,
     // An endorsement lasts as long as its follow.
-    endorsements: "EXISTS (SELECT FROM follows f WHERE f.follower = m.account AND f.followee = m.target AND f.active)"
+    endorsements: follows("m.account", "m.target")
   }
 
   /** `follow_requests` returns the people who want to follow `account`. Expired mutes are left out. */

@@ -25,8 +25,8 @@ export const reasons = (limit: string) => `
     WHERE follower = i.viewer AND active AND languages IS NOT NULL ${limit})
   UNION ALL (SELECT account_no, ${relationBits.inExclusiveList}, NULL, account FROM list_members
     WHERE owner = i.viewer AND account <> i.viewer AND exclusive ${limit})
-  UNION ALL (SELECT followee_no, ${relationBits.member}, NULL, followee FROM follows JOIN groups ON groups.account = followee
-    WHERE follower = i.viewer AND active AND EXISTS (SELECT FROM groups) ${limit})
+  UNION ALL (SELECT (SELECT no FROM authors WHERE account = g.account), ${relationBits.member}, NULL, g.account FROM groups g
+    WHERE EXISTS (SELECT FROM groups) AND g.account = ANY(ARRAY(SELECT followee FROM follows WHERE follower = i.viewer AND active)) ${limit})
   UNION ALL (SELECT no, ${relationBits.mutesConversations}, NULL, id FROM accounts
     WHERE id = i.viewer AND EXISTS (SELECT FROM conversation_mutes WHERE account = i.viewer))
   UNION ALL (SELECT a.no, ${relationBits.filters}, NULL, a.id FROM filters f JOIN accounts a ON a.id = f.account

@@ -4,10 +4,9 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import { boundsOf, type PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Clock, Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
-import { boundsOf } from "../db/Paging.ts"
 import { int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { isGroup } from "../groups/GroupSql.ts"
 import { tagUsages, type Usages } from "../hashtags/TagUsage.ts"

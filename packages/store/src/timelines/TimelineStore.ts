@@ -3,22 +3,22 @@
  * and data for windows and author feed caches.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { Entry } from "@rookery/domain/timelines/TimelinePage"
+import { boundsOf, type Entry, type PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
-import { boundsOf, idMax } from "../db/Paging.ts"
 import { bools, int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { deliveredBy } from "../groups/GroupSql.ts"
-import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOnlyMe, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { postWith } from "../posts/RecentPosts.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
-import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
+import { blockedBetween, followeesInHome } from "../relations/RelationRules.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { ofAuthor } from "./AuthorIndexes.ts"
 import * as RecentIdReads from "./RecentIdReads.ts"
+import * as ShownPages from "./ShownPages.ts"
+import * as SourcePages from "./SourcePages.ts"
 import type { AuthorPageRequest, AuthorQuery, HomeQuery } from "./TimelineTypes.ts"
 import { loadWindows } from "./WindowLoad.ts"
 
@@ -45,67 +45,42 @@ const onProfile = (withPrivate: boolean): string =>
   withPrivate ? `(${isOpenToFollowers("p")} OR ${isOnlyMe("p")})` : isOpen("p")
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  /**
-   * First reads only the nearest post of each followee. The page cannot end beyond the last of `limit` such posts. So
-   * the second read takes little more than the page.
-   */
-  const followeesPage = (reader: AccountId, query: HomeQuery) => {
-    const { above, below, upwards } = boundsOf(query)
-    const order = sql.literal(`ORDER BY id ${direction(upwards)}`)
-    const entitled = (end: Statement.Fragment) =>
-      deliveredBy(sql, {
-        source: "f.author",
-        reader: "f.reader",
-        rest: sql`AND p.id > ${above} AND p.id < ${below} AND ${sql.literal(isRepostVisible)}
-          ${onlyVisible(sql, query.shownTo, "p.id")} ${end}`
-      })
-    return sql`
-      WITH f AS MATERIALIZED (
-        SELECT followee AS author, follower AS reader FROM follows
-        WHERE follower = ${reader} AND active AND NOT ${sql.literal(isSuspended("followee"))}
-          AND NOT ${sql.literal(mutedText("follower", "followee"))} AND NOT ${
-            sql.literal(inExclusiveListText("follower", "followee"))
-          }
-        UNION ALL SELECT ${reader}, ${reader}
-      ), boundary AS MATERIALIZED (
-        SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
-          SELECT e.id FROM f CROSS JOIN LATERAL (${entitled(sql`${order} LIMIT 1`)}) e ${order} LIMIT ${query.limit}
-        ) nearest
-      ), edge AS MATERIALIZED (
-        SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM boundary
-      )
-      SELECT e.id, e.author_no AS "authorNo" FROM f CROSS JOIN LATERAL (
-        ${
-          entitled(
-            sql`AND p.id ${sql.literal(upwards ? "<=" : ">=")} (SELECT id FROM edge) ${order} LIMIT ${query.limit}`
-          )
-        }
-      ) e ${order} LIMIT ${query.limit}`
-  }
+  /** `authors_disabled` finds the suspended followees in one pass, however many other accounts are suspended. */
+  const sourcesOf = (reader: AccountId): SourcePages.Sources => ({
+    accounts: sql`
+      WITH followed AS MATERIALIZED (${followeesInHome(sql, reader)})
+      SELECT followee FROM followed WHERE followee NOT IN (
+        SELECT account FROM authors WHERE disabled AND account = ANY(ARRAY(SELECT followee FROM followed)))
+      UNION ALL SELECT ${reader}`,
+    reader,
+    condition: sql.literal(`AND ${isRepostVisible}`)
+  })
 
-  /** Adds the posts of followed hashtags to the page. */
-  const withTags = (reader: AccountId, query: HomeQuery, tags: ReadonlyArray<string>) => {
+  /** Adds the posts of followed hashtags to the followees' entries. Both have the nearest entry first. */
+  const withTags = (reader: AccountId, query: PageQuery, tags: ReadonlyArray<string>, page: ReadonlyArray<Entry>) => {
     const { above, below, upwards } = boundsOf(query)
-    const order = (column: string) =>
-      sql`ORDER BY ${sql.literal(`${column} ${direction(upwards)}`)} LIMIT ${query.limit}`
-    return sql`
-      SELECT id, max("authorNo")::int AS "authorNo" FROM (
-        (${followeesPage(reader, query)})
+    const edge = page.length < query.limit ? undefined : page.at(-1)!.id
+    const [from, to] = upwards ? [above, edge ?? below] : [edge ?? above, below]
+    const order = sql`ORDER BY id ${sql.literal(direction(upwards))} LIMIT ${query.limit}`
+    return sql<Entry>`
+      SELECT id, max(no) AS "authorNo" FROM (
+        SELECT * FROM unnest(${int8s(page.map(({ id }) => id))}, ${int4s(page.map(({ authorNo }) => authorNo))})
         UNION ALL
         SELECT e.id, 0 FROM unnest(${texts(tags)}) AS f (tag) CROSS JOIN LATERAL (
           SELECT t.post_id AS id FROM post_tags t
-          WHERE t.tag = f.tag AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above} AND t.post_id < ${below}
+          WHERE t.tag = f.tag AND ${sql.literal(isPublic("t"))} AND t.post_id > ${from} AND t.post_id < ${to}
             AND t.author NOT IN (SELECT account FROM list_members WHERE owner = ${reader} AND account <> ${reader} AND exclusive)
-            ${onlyVisible(sql, query.shownTo, "t.post_id")}
-          ${order("t.post_id")}
+          ${order}
         ) e
-      ) every GROUP BY id ${order("id")}`
+      ) every (id, no) GROUP BY id ${order}`
   }
 
   const homePage = (reader: AccountId, query: HomeQuery) => {
     const { tags = [] } = query
-    const page = tags.length === 0 ? followeesPage(reader, query) : withTags(reader, query, tags)
-    return Effect.map(sql<Entry>`${page}`, (rows) => query.minId > 0n ? rows.toReversed() : rows)
+    return ShownPages.page(sql, query, (part) => {
+      const page = SourcePages.page(sql, sourcesOf(reader), part)
+      return tags.length === 0 ? page : Effect.flatMap(page, (entries) => withTags(reader, part, tags, entries))
+    })
   }
 
   /**
@@ -242,8 +217,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ): Stored<RecentIdReads.ReadersAndChanges> =>
       heavyRead(sql, "TimelineStore.readersAndChanges", RecentIdReads.readersAndChanges(sql, readers, query)),
     /**
-     * Reads a page of a home timeline with a lateral join, using the index on (author, id). Returns the newest first. A
-     * short page is the end. `authorNo` is 0 for posts that are there only because of a hashtag.
+     * Reads a page of a home timeline. Returns the newest first. A short page is the end. `authorNo` is 0 for posts that
+     * are there only because of a hashtag.
      */
     homePage: (reader: AccountId, query: HomeQuery): Stored<ReadonlyArray<Entry>> =>
       heavyRead(sql, "TimelineStore.homePage", homePage(reader, query)),
