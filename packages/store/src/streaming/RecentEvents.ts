@@ -11,6 +11,7 @@ import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { isNarrowing } from "../posts/audience/Narrowing.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
+import { posting } from "./PostingSources.ts"
 import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventTypes.ts"
 
 const idMillis = `(p.id / ${Snowflake.floorAt(Snowflake.millisOf(0n) + 1)} + ${Snowflake.millisOf(0n)})::float8`
@@ -45,12 +46,12 @@ export const recentEvents = (
           sql.literal(millisOf("created_at"))
         } AS followed FROM follows WHERE follower = r.account AND active
         UNION ALL SELECT r.account, 0
-      ), tags AS MATERIALIZED (
+      ), ${posting(sql, sql`r.floor`)}, tags AS MATERIALIZED (
         SELECT tag FROM followed_tags WHERE account = r.account
       )
       SELECT kind, id, max(millis) AS millis FROM (
         SELECT ${streamEventKinds.update}::int AS kind, p.id, ${sql.literal(postMillis)} AS millis
-        FROM sources a CROSS JOIN LATERAL (
+        FROM posting a CROSS JOIN LATERAL (
           ${
             deliveredBy(sql, {
               source: "a.author",

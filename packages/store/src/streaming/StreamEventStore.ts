@@ -15,8 +15,9 @@ import { hashOfTag } from "../erasure/PostErasure.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { isNarrowing } from "../posts/audience/Narrowing.ts"
-import { groupOf, isPublic } from "../posts/AudienceSql.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
+import { posting } from "./PostingSources.ts"
 import { recentEvents } from "./RecentEvents.ts"
 import {
   type EventsSince,
@@ -110,22 +111,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), sources AS MATERIALIZED (
         SELECT followee AS author, follower AS reader FROM follows WHERE follower = ${account} AND active
         UNION ALL SELECT ${account}, ${account}
-      ), recent AS MATERIALIZED (
-        SELECT author, ${sql.literal(groupOf("p"))} AS group_id FROM posts p WHERE id >= ${floor}
-        ORDER BY id LIMIT (SELECT count(*) FROM sources)
-      ), writers AS MATERIALIZED (
-        -- If the server has fewer recent posts than the reader has sources, those posts tell which sources need a lookup.
-        SELECT * FROM sources WHERE (SELECT count(*) FROM recent) = (SELECT count(*) FROM sources)
-          OR author IN (SELECT unnest(ARRAY[author, group_id]) FROM recent)
-      ), tags AS MATERIALIZED (
+      ), ${posting(sql, sql`${floor}`)}, tags AS MATERIALIZED (
         SELECT tag FROM followed_tags WHERE account = ${account}
       ), found AS (
         SELECT ${streamEventKinds.update}::int AS kind, e.id, e.arrived, 0::float8 AS millis
-        FROM writers CROSS JOIN s CROSS JOIN LATERAL (
+        FROM posting CROSS JOIN s CROSS JOIN LATERAL (
           ${
             deliveredBy(sql, {
-              source: "writers.author",
-              reader: "writers.reader",
+              source: "posting.author",
+              reader: "posting.reader",
               rest: sql`AND p.id >= ${floor} AND ${range("p.arrived", "s.next")}`
             })
           }
@@ -134,7 +128,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         -- For those who lose a post by a narrowing, it is deleted.
         SELECT CASE WHEN is_kept THEN ${changeKinds.delete}::int ELSE c.kind END, c.post_id, c.arrived,
           extract(epoch FROM c.created_at) * 1000
-        FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN sources ON sources.author = c.author,
+        FROM s JOIN post_changes c ON ${range("c.arrived")} AND (c.author IN (SELECT author FROM sources)) IS TRUE,
           LATERAL (SELECT c.author <> ${account} AND ${
             sql.literal(isKeptFromFollowers("c.post_id", "c.author"))
           } AS is_kept) k
@@ -150,11 +144,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         UNION ALL
         SELECT CASE WHEN ${sql.literal(isNarrowing("c"))} AND c.author NOT IN (SELECT author FROM sources)
           THEN ${changeKinds.delete}::int ELSE c.kind END, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
-        FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags && ARRAY[tags.tag, ${
-          sql.literal(hashOfTag("tags.tag"))
-        }]
-          OR EXISTS (SELECT FROM post_tags t
-            WHERE t.post_id = c.post_id AND t.tag = tags.tag AND ${sql.literal(isPublic("t"))}))
+        FROM s JOIN post_changes c ON ${range("c.arrived")}
+        WHERE EXISTS (SELECT FROM tags) AND (
+          c.tags && ARRAY(SELECT unnest(ARRAY[tag, ${sql.literal(hashOfTag("tag"))}]) FROM tags)
+          OR EXISTS (SELECT FROM post_tags t WHERE t.post_id = c.post_id
+            AND (${sql.literal(isPublic("t"))} AND t.tag IN (SELECT tag FROM tags)) IS TRUE OFFSET 0))
         UNION ALL
         SELECT ${streamEventKinds.notification}::int, n.id, n.arrived, extract(epoch FROM n.created_at) * 1000
         FROM s JOIN notifications n ON n.account = ${account} AND ${range("n.arrived")}

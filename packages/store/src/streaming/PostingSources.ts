@@ -1,0 +1,21 @@
+/** Saves a stream's queries the lookup of new posts for each of thousands of followees. */
+import type { SqlClient, Statement } from "effect/sql"
+import { groupOf } from "../posts/AudienceSql.ts"
+import { fewSourcesMax, rowsPerLookup } from "../timelines/SourcePages.ts"
+
+/**
+ * Defines the CTE `posting`: the rows of the CTE `sources` whose `author` may have delivered a post from the id `floor`
+ * up. For many sources it scans these posts, unless that costs more than the lookups would. Otherwise it has all rows.
+ */
+export const posting = (sql: SqlClient.SqlClient, floor: Statement.Fragment): Statement.Fragment => sql`
+  scan_bound AS MATERIALIZED (
+    SELECT CASE WHEN count(*) > ${fewSourcesMax}::int THEN count(*) * ${rowsPerLookup}::int ELSE 0 END AS rows FROM sources
+  ), scanned AS MATERIALIZED (
+    SELECT count(*) = (SELECT rows FROM scan_bound) AS is_cut, array_agg(p.author) || array_agg(p.of_group) AS accounts
+    FROM (
+      SELECT author, ${sql.literal(groupOf("posts"))} AS of_group FROM posts WHERE id >= ${floor}
+      ORDER BY id LIMIT (SELECT rows FROM scan_bound)
+    ) p
+  ), posting AS MATERIALIZED (
+    SELECT * FROM sources WHERE (SELECT is_cut FROM scanned) OR author IN (SELECT unnest(accounts) FROM scanned)
+  )`
