@@ -114,8 +114,8 @@ export interface Timeline<E> {
 
 export interface TimelineQuery extends PageQuery {
   /**
-   * Only posts of these types. Types are not indexed, so posts of other types count as hidden posts that the database
-   * cannot leave out: `Refill.ts` bounds how many a page reads.
+   * Only posts of these types. Types are not indexed, so the database cannot leave out posts of other types:
+   * `Refill.ts` bounds how many a page reads.
    */
   readonly activityTypes?: ReadonlyArray<string>
 }
@@ -132,8 +132,9 @@ export interface Page {
 }
 
 /**
- * Number of large refills of one page that do not name the viewer. They usually come from memory. In later ones the
- * database leaves out hidden posts, however many there are.
+ * Number of large refills of one page that never name the viewer. They usually come from memory. In later ones the
+ * database leaves out hidden posts, however many there are. That takes lookups for each post, and does not help against
+ * filters. So a refill asks for it only if the rules hid most posts of the previous read.
  */
 const plainRefillsMax = 1
 
@@ -152,35 +153,42 @@ export const make = (
   )
 
   /** Steps two and three. Most polls for new posts, and most threads, have no ids. */
-  const visible = (
+  const sift = (
     viewer: Account | undefined,
     ids: ReadonlyArray<bigint>,
     context: DisplayContext = "offered",
     filterContext?: FilterContext | null,
     readsRepliesTo?: Rules.ReadsRepliesTo
-  ): Effect.Effect<Array<Hydrated>, StoreError> =>
-    ids.length === 0 ? Effect.succeed([]) : Effect.flatMap(
+  ): Effect.Effect<Rules.Sifted, StoreError> =>
+    ids.length === 0 ? Effect.succeed({ shown: [], hidden: 0 }) : Effect.flatMap(
       hydration.posts(ids),
-      (posts) => Rules.visible(relations, viewer, posts, context, filterContext, readsRepliesTo)
+      (posts) => Rules.sift(relations, viewer, posts, context, filterContext, readsRepliesTo)
     )
 
-  /** Steps one to three. */
-  const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number) {
-    const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
-    const ids = yield* skeleton(
-      refills <= plainRefillsMax
-        ? query
-        : { ...query, shownTo: { viewer: viewer?.id, context, visits: viewer?.visits } }
-    )
-    const shown = yield* visible(viewer, ids, context, timeline.filterContext, readsRepliesTo)
-    return {
-      items: belongs === undefined ? shown : shown.filter(belongs),
-      newest: ids[0],
-      oldest: ids.at(-1),
-      isLast: ids.length < query.limit,
-      stoppedAt: undefined
-    } satisfies Refill.Part
-  })
+  const visible: Reader["visible"] = (viewer, ids, context, filterContext) =>
+    Effect.map(sift(viewer, ids, context, filterContext), ({ shown }) => shown)
+
+  /** Steps one to three. `wasMostlyHidden` tells of the previous read. */
+  const readOnce = Effect.fnUntraced(
+    function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number, wasMostlyHidden: boolean) {
+      const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
+      const isLate = refills > plainRefillsMax
+      const namesViewer = isLate && wasMostlyHidden
+      const ids = yield* skeleton(
+        namesViewer ? { ...query, shownTo: { viewer: viewer?.id, context, visits: viewer?.visits } } : query
+      )
+      const { hidden, shown } = yield* sift(viewer, ids, context, timeline.filterContext, readsRepliesTo)
+      return {
+        items: belongs === undefined ? shown : shown.filter(belongs),
+        newest: ids[0],
+        oldest: ids.at(-1),
+        isLast: ids.length < query.limit,
+        stoppedAt: undefined,
+        isMostlyHidden: 2 * hidden > ids.length,
+        uncounted: isLate && !namesViewer ? hidden : 0
+      } satisfies Refill.Part
+    }
+  )
 
   /** Step four. */
   const present: Reader["present"] = (viewer, items) =>
@@ -189,7 +197,11 @@ export const make = (
       : Effect.map(withQuotes.of(viewer, items), (own) => Presentation.list(items, own, viewer === undefined))
 
   const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery, spare = 0) =>
-    Refill.untilFull({ query, spare, read: (part, refills) => readOnce(timeline, part, refills) })
+    Refill.untilFull({
+      query,
+      spare,
+      read: (part, refills, previous) => readOnce(timeline, part, refills, previous?.isMostlyHidden === true)
+    })
 
   const hideRepeats = <E>(timeline: Timeline<E>, items: ReadonlyArray<Hydrated>) =>
     RepeatedReposts.hide(

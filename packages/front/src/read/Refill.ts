@@ -19,6 +19,13 @@ export interface Part {
   /** Whether another read would find nothing: the timeline ends here, or the read gave up at `stoppedAt`. */
   readonly isLast: boolean
   readonly stoppedAt: bigint | undefined
+  /** Whether the visibility rules hid most of the ids. */
+  readonly isMostlyHidden?: boolean
+  /**
+   * Ids that the database could have left out. They do not count against the limit of reads, so that they cannot make a
+   * page short (I7). If they are most of the ids, the next read must have none.
+   */
+  readonly uncounted?: number
 }
 
 export interface Filled {
@@ -33,7 +40,7 @@ export interface Job<E> {
   /** Further ids for the first read, to fill its gaps. */
   readonly spare?: number
   /** `refills` is the number of large refills, including this read. */
-  readonly read: (query: PageQuery, refills: number) => Effect.Effect<Part, E>
+  readonly read: (query: PageQuery, refills: number, previous: Part | undefined) => Effect.Effect<Part, E>
 }
 
 /** Reads until the page is full, the timeline ends, or the number of reads reaches its limit. */
@@ -44,15 +51,18 @@ export const untilFull = Effect.fnUntraced(
     let items: ReadonlyArray<Hydrated> = []
     let next = spare === 0 ? query : { ...query, limit: query.limit + spare }
     let refills = 0
+    let uncounted = 0
+    let part: Part | undefined
     for (let round = 0;; round++) {
-      const part = yield* read(next, refills)
+      part = yield* read(next, refills, part)
+      uncounted += part.uncounted ?? 0
       items = round === 0 ? part.items : isUpwards ? [...part.items, ...items] : [...items, ...part.items]
       const missing = query.limit - items.length
       if (missing <= 0) return { items: withoutSurplus(items, query), stoppedAt: undefined }
 
       const edge = isUpwards ? part.newest : part.oldest
       if (part.isLast || edge === undefined) return { items, stoppedAt: part.stoppedAt }
-      if (refills >= refillsMax) return { items, stoppedAt: edge }
+      if (refills - uncounted / refillLimit >= refillsMax) return { items, stoppedAt: edge }
 
       const isSmall = round === 0 && missing <= Math.max(smallGapsMax, items.length)
       if (!isSmall) refills++

@@ -286,34 +286,33 @@ export const homeViewpointOn = (
     (follows) => viewpointOn(relations, viewer, [item], "home", follows)
   )
 
-/** Whether the viewer may see the post in this context, and their filters do not hide it. */
-const isWanted = (
-  context: VisibilityRules.DisplayContext,
-  filterContext: FilterContext | null,
-  viewpoint: Viewpoint,
-  item: Hydrated
-): boolean =>
-  isShown(context, viewpoint, item) &&
-  !PostFilters.isHidden(viewpoint.blocksAndMutes.filters, viewpoint.viewer, item, filterContext)
+export interface Sifted {
+  /** What the viewer may see and their filters do not hide, in order. */
+  readonly shown: Array<Hydrated>
+  /** How many items are missing, or hidden by the rules. What only the viewer's filters hide does not count. */
+  readonly hidden: number
+}
 
 /**
- * Returns the items that the viewer may see in this context, in order. `filterContext` is for the viewer's filters;
- * null hides nothing. By default, people read replies to those they follow. Lists pass their own `readsRepliesTo`.
+ * Applies the rules of this context, and the viewer's filters. `filterContext` is for those filters; null hides nothing.
+ * By default, people read replies to those they follow. Lists pass their own `readsRepliesTo`.
  */
-export const visible = (
+export const sift = (
   relations: Relations,
   viewer: Account | undefined,
   items: ReadonlyArray<Hydrated | undefined>,
   context: VisibilityRules.DisplayContext,
   filterContext: FilterContext | null = PostFilters.usualContexts[context],
   readsRepliesTo?: ReadsRepliesTo
-): Effect.Effect<Array<Hydrated>, StoreError> => {
-  const among = (viewpoint: Viewpoint) => {
+): Effect.Effect<Sifted, StoreError> => {
+  const among = (viewpoint: Viewpoint): Sifted => {
     const shown: Array<Hydrated> = []
+    let hidden = 0
     for (const item of items) {
-      if (item !== undefined && isWanted(context, filterContext, viewpoint, item)) shown.push(item)
+      if (item === undefined || !isShown(context, viewpoint, item)) hidden++
+      else if (!PostFilters.isHidden(viewpoint.blocksAndMutes.filters, viewer, item, filterContext)) shown.push(item)
     }
-    return shown
+    return { shown, hidden }
   }
   if (viewer === undefined) return Effect.sync(() => among(anonymous))
   const loaded = viewpointOn(relations, viewer, items, context, readsRepliesTo)
@@ -323,6 +322,10 @@ export const visible = (
     among
   )
 }
+
+/** Returns the items that `sift` shows. */
+export const visible = (...given: Parameters<typeof sift>): Effect.Effect<Array<Hydrated>, StoreError> =>
+  Effect.map(sift(...given), ({ shown }) => shown)
 
 /** Returns what the viewer gets of each quoted post. `quoted[i]` is the one that `quoting[i]` quotes, if it exists. */
 export const asQuoted = Effect.fnUntraced(function*(
@@ -379,11 +382,7 @@ export const mayReceive = (
           !reads(author)
         ) return false
         const readsRepliesTo = (account: AccountId): boolean => account === author || reads(account)
-        return isWanted("home", isEdit ? null : "home", {
-          viewer,
-          follows: new Set([author]),
-          blocksAndMutes: bits,
-          readsRepliesTo
-        }, item)
+        const viewpoint = { viewer, follows: new Set([author]), blocksAndMutes: bits, readsRepliesTo }
+        return isShown("home", viewpoint, item) && (isEdit || !PostFilters.isHidden(bits.filters, viewer, item, "home"))
       })
   )

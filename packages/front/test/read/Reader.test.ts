@@ -149,6 +149,33 @@ describe("a page", () => {
       assert.isFalse((yield* readWith(new Map([[at(490), at(500, 1)], [at(480), at(500, 1)]]), true)).isShown)
     }))
 
+  it.effect("of Home that a filter keeps short reads ids in bulk, and names the viewer only among hidden posts", () =>
+    Effect.gen(function*() {
+      const ids = Array.from({ length: 8_000 }, (_, n) => BigInt(n + 1))
+      const isThere = (id: bigint) => id % 4n !== 0n && (id < 3_000n || id > 5_000n)
+      const hydration = {
+        posts: (requested) => Effect.succeed(requested.map((id) => isThere(id) ? hydrated(id) : undefined))
+      }
+      const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {})
+      const readFrom = Effect.fnUntraced(function*(bounds: Partial<PageQuery>) {
+        const reads = { plain: 0, named: 0 }
+        const skeleton = ReadAhead.of((part) => {
+          reads[part.shownTo === undefined ? "plain" : "named"]++
+          return Effect.succeed(plain(part.shownTo === undefined ? ids : ids.filter(isThere), part))
+        })
+        const filtered = new Set<bigint>()
+        const belongs = ({ rendered }: Hydrated) => !filtered.add(rendered.id)
+        const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20, ...bounds }
+        const { cursors } = yield* reader.readPage({ viewer: undefined, skeleton, context: "home", belongs }, query)
+        const end = query.minId > 0n ? { maxId: cursors.first + 1n } : { sinceId: cursors.last - 1n }
+        assert.sameMembers([...filtered], ids.filter((id) => isThere(id) && inRange({ ...query, ...end }, id)))
+        assert.closeTo(filtered.size, 1_600, 100, "hidden posts do not count against the limit")
+        assert.isAtMost(reads.plain, 7)
+        return reads.named
+      })
+      assert.deepStrictEqual(yield* Effect.forEach([{}, { maxId: 5_001n }, { minId: 2_500n }], readFrom), [0, 1, 1])
+    }))
+
   it.effect("says where to continue if too many posts are hidden to fill it", () =>
     Effect.gen(function*() {
       const ids = Array.from({ length: 20_000 }, (_, n) => BigInt(n + 1))
