@@ -6,7 +6,6 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
-import { int8s } from "../../src/db/Statement.ts"
 import * as PostErasure from "../../src/erasure/PostErasure.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import {
@@ -15,6 +14,7 @@ import {
   streamEventKinds,
   StreamEventStore
 } from "../../src/streaming/StreamEventStore.ts"
+import { rowsPerLookup } from "../../src/timelines/SourcePages.ts"
 import * as Database from "../Database.ts"
 
 const { follow, people } = Database
@@ -93,7 +93,7 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       assert.deepStrictEqual((yield* readOn(bob!, next.position)).events, [])
     }))
 
-  it.effect("looks up only the followees who have just posted, unless more was posted than the reader follows", () =>
+  it.effect("looks up only the followees who have just posted, unless a scan of the new posts costs more", () =>
     Effect.gen(function*() {
       const [sql, [ann, bob, club, stranger]] = [yield* SqlClient.SqlClient, yield* people(4)]
       yield* sql`INSERT INTO groups (account, private, joining) VALUES (${club.id}, false, 'open')`
@@ -105,9 +105,10 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
         count: number,
         parts: string | null
       ) => sql`INSERT INTO posts (id, author, author_no, visibility, parts)
-          SELECT unnest(${
-            int8s(Array.from({ length: count }, newId))
-          }), ${stranger.id}, ${stranger.no}, 1, ${parts}::text::jsonb
+          SELECT ${
+            Snowflake.make(Date.now(), 2, 0)
+          }::bigint + n, ${stranger.id}, ${stranger.no}, 1, ${parts}::text::jsonb
+          FROM generate_series(1, ${count}::int) n
           RETURNING id`
       yield* settled
       const from = yield* (yield* StreamEventStore).currentPosition
@@ -118,7 +119,7 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       assert.deepStrictEqual(updates(events), wanted)
       assert.isBelow(buffers, followees.length)
 
-      yield* write(followees.length, null)
+      yield* write((followees.length + 1) * rowsPerLookup, null)
       const last = yield* post(followees[2])
       yield* settled
       assert.deepStrictEqual(updates((yield* readOn(bob, from)).events), [...wanted, last.id])
