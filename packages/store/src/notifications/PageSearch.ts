@@ -201,9 +201,6 @@ const firstRows = (sql: SqlClient.SqlClient, { account, query }: Search, budget:
   }
 }
 
-/** A filter that keeps all of these kinds leaves too many notifications for a selection. */
-const frequentKinds: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow", "mention"]
-
 /** All notifications of the wanted kinds and sender, or none if they exceed the budget. */
 const selection = (sql: SqlClient.SqlClient, { account, filter, query }: Search, budget: number): Supply => {
   const mayBeMerged = MergedKinds.merging.some((kind) => filter.kinds.includes(kind))
@@ -239,7 +236,8 @@ export const find = Effect.fnUntraced(function*<Row extends { readonly id: bigin
         return { page: rows.length === query.limit || !found[0]!.isCut ? rows : undefined, after: found[0]!.after }
       }
     )
-  const isNarrow = frequentKinds.some((kind) => !filter.kinds.includes(kind))
+  // A filter that keeps the likes leaves too many notifications for a selection.
+  const isNarrow = !filter.kinds.includes("favourite")
   for (let budget = Math.max(firstBudget, growth * query.limit);; budget *= growth) {
     const { after, page } = yield* attempt(firstRows(sql, search, budget))
     if (page !== undefined) return page
