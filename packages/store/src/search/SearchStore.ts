@@ -224,8 +224,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** For a person of this datacenter. */
       isInGroup: (viewer: AccountId, group: AccountId) =>
         Effect.map(
-          sql`SELECT 1 FROM follows WHERE follower = ${viewer} AND followee = ${group} AND active`,
-          (rows) => rows.length > 0
+          sql<{ active: boolean }>`SELECT active FROM follows WHERE follower = ${viewer} AND followee = ${group}`,
+          ([row]) => row?.active === true
         ),
       /** Whether a public post has the normalised tag. Unlike `tags`, this knows posts that are not indexed yet. */
       hasTag: (tag: string) =>
