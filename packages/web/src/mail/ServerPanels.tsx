@@ -89,7 +89,6 @@ const ServerForm = ({ children, server }: Pick<MailServer, "server"> & { readonl
   const words = useWords()
   const texts = useTexts("mail", mail).owner
   const [call, queries] = [useAdmin(), useQueryClient()]
-
   const [saves, setSaves] = useState(0)
   const show = ({ data }: Answer<MailServer>): void => {
     queries.setQueryData(queryKey, data)

@@ -2,6 +2,7 @@
 import { findRoute, pageOf } from "../Routes.ts"
 import { writePath } from "../write/WritePath.ts"
 import { navigate } from "./History.ts"
+import { titlePixels } from "./ReadingPlace.ts"
 
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || target.matches("input, select, textarea"))
@@ -9,9 +10,6 @@ const isTyping = (target: EventTarget | null): boolean =>
 /** Returns the posts of the visible page, from top to bottom. */
 const postsOnPage = (): ReadonlyArray<HTMLElement> =>
   [...document.querySelectorAll<HTMLElement>("main .post")].filter((post) => post.offsetParent !== null)
-
-/** Height of the page's title, which covers the top of the screen. */
-const titlePixels = 56
 
 /**
  * Moves the focus to the next post, or the previous one. Without a focused post, it begins with the first on the

@@ -1,5 +1,7 @@
 /** Keeps track of the posts on the screen, so that the stream reports their reactions, and stale ones are read again. */
 import { watchedMax } from "@rookery/domain/reactions/Reactions"
+import { readPixels } from "../navigation/Drift.ts"
+import { titlePixels } from "../navigation/ReadingPlace.ts"
 import { subscribe } from "../streaming/Stream.ts"
 
 /** Scrolling causes one message in this time, in milliseconds. The server ends a stream that gets many more. */
@@ -10,8 +12,8 @@ const shown = new Set<Element>()
 let observer: IntersectionObserver | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
 
-/** The page's title covers 56 pixels. A post that shows only its buttons below that has been read. */
-const coveredPixels = 100
+/** A post that ends above this line has been read. */
+const coveredPixels = titlePixels + readPixels
 
 /** The posts on the screen or near it: from the top of the screen downwards, and then those above it. */
 export const shownIds = (): ReadonlySet<string> => {

@@ -33,7 +33,6 @@ interface AddFormProps {
 /** Posts its fields to `path`. */
 export const AddForm = ({ action, children, hint, path }: AddFormProps): ReactNode => {
   const change = useChange()
-
   return (
     <section className="setting">
       <p className="quiet">{hint}</p>

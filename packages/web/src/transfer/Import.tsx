@@ -92,8 +92,8 @@ export const Import = (): ReactNode => {
     running.current = new AbortController()
     input.current?.focus()
     const step = makeSteps(makeBulkApi(token))[action]
-    const items = new Map(itemsOf(plan).map((entries) => [entries.at(-1)!, entries]))
     // A person may be in several lists, but is followed only once.
+    const items = new Map(itemsOf(plan).map((entries) => [entries.at(-1)!, entries]))
     await runImport(
       action === "list" ? (last) => runAll(step, items.get(last)!) : step,
       [...items.keys()],

@@ -61,7 +61,6 @@ export const MarkdownField = ({ defaultValue = "", kind, label }: MarkdownFieldP
   const id = useId()
   const box = useRef<HTMLTextAreaElement>(null)
   const [text, setText] = useState(defaultValue)
-
   const apply = (format: Format): void => {
     const field = box.current!
     const { caret, from, text: replacement, to } = formatted(

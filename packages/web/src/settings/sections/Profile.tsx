@@ -81,7 +81,6 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
   const words = useWords()
   const texts = preferencesOf(words).profile
   const save = useSaveOwn()
-
   return (
     <KeptForm
       name="profile"

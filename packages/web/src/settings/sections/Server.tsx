@@ -61,7 +61,6 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
   const api = useApi()
   const call = useAdmin()
   const queries = useQueryClient()
-
   const show = ({ data: saved }: Answer<ServerSettings>): void => {
     const { contactEmail: email, description, title } = saved
     queries.setQueryData(serverSettingsQuery(call).queryKey, saved)
