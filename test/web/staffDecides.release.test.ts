@@ -68,5 +68,11 @@ it("a founder is warned that her join link ends with her role, and the new owner
 
   const omar = await visitAs(site(), "omar", "/notifications")
   await sees(omar.page, "You are now an owner of Choir")
+  // A link that cannot be read does not stand in the way.
+  await omar.page.route("**/link?*", (route) => route.abort())
+  await omar.page.goto("/groups/@choir")
+  await press(omar.page, "Options for Choir")
+  await choose(omar.page, "Block Choir")
+  await sees(omar.page, "it can’t invite you")
   await Promise.all([close(), omar.close()])
 })

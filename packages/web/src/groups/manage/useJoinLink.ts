@@ -2,8 +2,6 @@
 import { queryOptions, useQueryClient } from "@tanstack/react-query"
 import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
 import { ask } from "../../parts/Ask.tsx"
-import { explainFailure } from "../../parts/ExplainFailure.ts"
-import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import type { Group } from "../Group.ts"
 import { useGroupTexts } from "../Texts.ts"
@@ -39,7 +37,8 @@ export const useAskBeforeRoleEnds = (group: Group): (step: Step, act: () => void
     if (person === undefined) return confirm(false)
     queries.fetchQuery(joinLinkQuery(call, group)).then(
       ({ link }) => confirm(link?.dependsOn?.id === person),
-      (error: unknown) => say(explainFailure(error, words))
+      // A ban or a block matters more than the warning. If the server is away, the step itself says so.
+      () => confirm(false)
     )
   }
 }
