@@ -53,6 +53,16 @@ it("says who would be locked out, leads a password to linking, and ends by a com
   await page.getByRole("link", { name: "Olga Lind" }).click()
   await page.waitForURL("**/settings/security")
 
+  // A front of 0.11 sends neither field.
+  await page.route("**/api/x/account/log-in*", async (route) => {
+    const json = await (await route.fetch()).json()
+    await route.fulfill({ json: { ...json, linked: undefined, password_use: undefined } })
+  })
+  await page.goto("/settings/security")
+  await page.getByRole("button", { name: "Remove: Google" }).waitFor()
+  assert.strictEqual(await page.getByRole("button", { name: "Link Google" }).count(), 0)
+  await page.unrouteAll()
+
   await page.goto("/admin/log-in")
   await required.click()
   await dialog.getByText("Not linked yet: 1.").waitFor()

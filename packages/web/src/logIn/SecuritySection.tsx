@@ -76,7 +76,10 @@ const Groups = ({ state }: { readonly state: Methods }): ReactNode => {
   const { passkey_origin: origin, provider } = state
   const ofType = (type: Method["type"]) => state.methods.filter((one) => one.type === type)
   const isOn = hasSecondFactor(state)
-  const isRequired = state.password_use !== "everything"
+  // A front of 0.11 sends neither field.
+  const sent: Partial<Methods> = state
+  const linked = sent.linked ?? isLinked(state)
+  const isRequired = (sent.password_use ?? "everything") !== "everything"
   return (
     <>
       <section className="setting">
@@ -115,7 +118,7 @@ const Groups = ({ state }: { readonly state: Methods }): ReactNode => {
           methods={isLinked(state) ? ofType("sso") : []}
           name={provider.name}
         >
-          {!state.linked && (
+          {!linked && (
             <Opens title={texts.link(provider.name)}>
               {() => <StepForm action={texts.next} onSubmit={(proof) => openProvider("link", proof)} />}
             </Opens>
