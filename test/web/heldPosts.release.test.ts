@@ -84,3 +84,36 @@ it("a moderator adds rules, and decides about the posts that they hold", async (
   await postWith(page, "Rooks nest on the casino").waitFor()
   await Promise.all([close(), marta.close()])
 }, 180_000)
+
+it(
+  "the open list of held posts follows a change that leaves their count, and loads a parent only on request",
+  async () => {
+    await runSql(site(), (sql) => sql`UPDATE accounts SET role = 'moderator' WHERE username = 'lena'`)
+    const { close, page } = await visitAs(site(), "lena", "/admin/keywords")
+    await page.getByLabel("Keyword or phrase").fill("lottery")
+    await page.getByRole("radio", { name: /^Hold/ }).check()
+    await press(page, "Add keyword")
+    await page.locator(".line", { hasText: "lottery" }).waitFor()
+    const parent = await callAs(site(), "noor", "POST", "statuses", { status: "Who has won?" })
+    const hold = (status: string) =>
+      callAs(site(), "kenji", "POST", "statuses", { status, in_reply_to_id: parent.id }).catch(String)
+    await hold("First lottery")
+    await page.clock.install()
+    await page.goto("/admin/held")
+    await sees(page, "First lottery")
+    await page.waitForLoadState("networkidle")
+    assert.strictEqual(await page.getByText("Who has won?").count(), 0)
+    await page.getByText("The post it replies to").click()
+    await sees(page, "Who has won?")
+
+    // The mock changes the row without a live event, and without a moment with another count.
+    await page.route("**/held_posts?*", async (route) => {
+      const response = await route.fetch()
+      await route.fulfill({ response, body: (await response.text()).replace("First lottery", "Second lottery") })
+    })
+    await page.clock.runFor(61_000)
+    await sees(page, "Second lottery")
+    await close()
+  },
+  120_000
+)

@@ -1,6 +1,7 @@
 /** What writes, live events and time make stale, and how many requests it takes to read that again. */
 import { InfiniteQueryObserver, QueryClient, QueryObserver } from "@tanstack/react-query"
 import { expect, onTestFinished, test, vi } from "vitest"
+import { logQuery } from "../src/api/Admin.ts"
 import { makeApi } from "../src/api/ApiContext.ts"
 import { loadedPosts } from "../src/api/Cache.ts"
 import { report } from "../src/api/Causes.ts"
@@ -303,7 +304,8 @@ test("a slow request that marks a chat as read does not hold back its next messa
 
 test.each([
   ["bookmarks", (api) => timelineQuery(api, { kind: "bookmarks" })],
-  ["accounts/1/following", (api) => peopleQuery(api, { kind: "following", id: "1" })]
+  ["accounts/1/following", (api) => peopleQuery(api, { kind: "following", id: "1" })],
+  ["admin/log", (api) => logQuery((_method, _path, params) => api.x.admin.log.fetch.$raw(params))]
 ])("%s is not read again once the reader has loaded many of its pages", async (path, queryOf) => {
   const { api, readsOf, server, show } = await openTab([14_001])
   let next = 14_000

@@ -1,7 +1,7 @@
 /** The staff's lists follow the counts in their badges. */
 import { InfiniteQueryObserver, QueryClient } from "@tanstack/react-query"
 import { expect, onTestFinished, test, vi } from "vitest"
-import { reloadQueues } from "../src/admin/Waiting.ts"
+import { polled, reloadQueues, totalOf } from "../src/admin/Waiting.ts"
 
 const counts = { reports: "reports", held: "heldPosts", applications: "applications", appeals: "appeals" }
 const before = { reports: 0, heldPosts: 0, applications: 0, appeals: 0 }
@@ -17,4 +17,13 @@ test.each(Object.keys(counts))("the open list of %s reloads only when its own co
     reloadQueues(client, before, { ...before, [count]: 1 })
     expect([section, client.isFetching()]).toEqual([section, section === open ? 1 : 0])
   }
+})
+
+test("the badge adds up beside a front of 0.11, which counts no held posts", () => {
+  expect(totalOf({ reports: 2, applications: 1, appeals: 0 })).toBe(3)
+})
+
+test("a queue polls only while few of its pages are loaded", () => {
+  const intervalWith = (length) => polled.refetchInterval({ state: { data: { pages: Array.from({ length }) } } })
+  expect([3, 4].map(intervalWith)).toEqual([60_000, false])
 })

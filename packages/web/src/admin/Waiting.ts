@@ -1,16 +1,27 @@
 /** What waits for the staff. */
-import { type QueryClient, useQuery, type UseQueryResult } from "@tanstack/react-query"
+import { type InfiniteData, type QueryClient, useQuery, type UseQueryResult } from "@tanstack/react-query"
 import { useAdmin } from "../api/Admin.ts"
 import type { Entity } from "../api/Api.ts"
+import { reloadedPagesMax } from "../api/Staleness.ts"
 import { useLocale } from "../words/Words.ts"
 
 export type FailingJob = NonNullable<Waiting["failingJobs"]>[number]
 
 export type Waiting = Entity<"Overview">
 
+const pollMillis = 60_000
+
+/** Options for the list of a queue. It polls, since its count stays the same when one row comes and another goes. */
+export const polled = {
+  staleTime: 0,
+  refetchInterval: (
+    { state }: { readonly state: { readonly data: InfiniteData<unknown> | undefined } }
+  ): number | false => (state.data?.pages.length ?? 0) <= reloadedPagesMax && pollMillis
+}
+
 /**
- * The lists do not poll, since the log records each reading of a private group's report. So the open section reloads its
- * lists when its own count changes, and the other sections do when they are next opened.
+ * The open section reloads its lists when its own count changes, and the other sections do when they are next opened.
+ * The list of reports relies on this and does not poll, since the log records each reading of a private group's report.
  */
 export const reloadQueues = (client: QueryClient, before: Waiting, after: Waiting): void => {
   const old = countsOf(before)
@@ -40,7 +51,7 @@ export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
     },
     enabled,
     staleTime: 0,
-    refetchInterval: 60_000,
+    refetchInterval: pollMillis,
     refetchOnWindowFocus: true
   })
 }
@@ -55,7 +66,8 @@ export const newlyFailing = (waiting: Waiting | undefined): ReadonlyArray<Failin
 export const countsOf = (waiting: Waiting | undefined): Readonly<Record<string, number>> =>
   waiting === undefined ? {} : {
     reports: waiting.reports,
-    held: waiting.heldPosts,
+    // A front of 0.11 does not send this count.
+    held: waiting.heldPosts || 0,
     applications: waiting.applications,
     appeals: waiting.appeals,
     status: (waiting.problems?.length ?? 0) + newlyFailing(waiting).length + (waiting.away?.length ?? 0),

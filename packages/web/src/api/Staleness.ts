@@ -53,11 +53,12 @@ const reloadedAtNextVisit = [["suggestions"]]
 /** Lists of any length whose rows stay usable when they are old. The next visit reads them anew. */
 const collections = [
   ...timelines("bookmarks", "favourites"),
+  ["admin", "log"],
   ...["followers", "following", "likes", "reposts", "blocks", "requests"].map((kind) => ["people", { kind }])
 ]
 
 /** A reload takes a request for each loaded page. With more pages, a few taps would use up the rate limit. */
-const reloadedPagesMax = 3
+export const reloadedPagesMax = 3
 
 /** The loaded pages of a collection. Empty for any other query. */
 export const collectedPages = ({ queryKey, state }: Query): ReadonlyArray<Page<unknown>> =>

@@ -5,6 +5,7 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, useState } from "react"
 import { Paged } from "../../admin/Table.tsx"
+import { polled } from "../../admin/Waiting.ts"
 import { useAdmin } from "../../api/Admin.ts"
 import { navigate } from "../../navigation/History.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
@@ -123,9 +124,9 @@ const Selectable = ({ children, empty, filter }: FoundProps): ReactNode => {
   const words = useWords()
   const texts = useTexts("admin", admin).batches
   const call = useAdmin()
-  const query = useInfiniteQuery({ ...foundQuery(call, filter), staleTime: 0 })
-  const [selection, setSelection] = useState(nobody)
   const status = filter["status"] ?? "active"
+  const query = useInfiniteQuery({ ...foundQuery(call, filter), staleTime: 0, ...status === "pending" && polled })
+  const [selection, setSelection] = useState(nobody)
   const actions = actionsByStatus[status]!
   const toggle = (id: string): void => {
     const ids = new Set(selection.ids)

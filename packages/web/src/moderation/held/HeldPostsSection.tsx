@@ -1,8 +1,9 @@
 /** The posts that keyword rules hold until a moderator decides. */
 import "../../styles/sanctions.css"
 import { useInfiniteQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { type ReactNode, useState } from "react"
 import { EmptyQueue } from "../../admin/EmptyQueue.tsx"
+import { polled } from "../../admin/Waiting.ts"
 import { listQuery, useAdmin } from "../../api/Admin.ts"
 import type { Entity } from "../../api/Api.ts"
 import { Pictures } from "../../media/Pictures.tsx"
@@ -20,13 +21,15 @@ import { Parent } from "../reports/Ancestors.tsx"
 
 type HeldPost = Entity<"HeldPost">
 
-const Referenced = ({ id, title }: { readonly id: string | null; readonly title: string }): ReactNode =>
-  id !== null && (
-    <details>
+const Referenced = ({ id, title }: { readonly id: string | null; readonly title: string }): ReactNode => {
+  const [isOpen, setOpen] = useState(false)
+  return id !== null && (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
-      <Parent id={id} />
+      {isOpen && <Parent id={id} />}
     </details>
   )
+}
 
 /** Shows every text at once, since a keyword may be in any of them. */
 const Content = ({ post }: { readonly post: HeldPost }): ReactNode => {
@@ -84,7 +87,7 @@ const Card = ({ post }: { readonly post: HeldPost }): ReactNode => {
 
 export default function HeldPostsSection(): ReactNode {
   const texts = useTexts("reports", reports).held
-  const query = useInfiniteQuery({ ...listQuery(useAdmin(), "held_posts", {}), staleTime: 0 })
+  const query = useInfiniteQuery({ ...listQuery(useAdmin(), "held_posts", {}), ...polled })
   return (
     <PagedList query={query} empty={<EmptyQueue title={texts.empty} />}>
       {(post) => <Card key={post.id} post={post} />}

@@ -3,6 +3,7 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { EmptyQueue } from "../../admin/EmptyQueue.tsx"
+import { polled } from "../../admin/Waiting.ts"
 import { useAdmin } from "../../api/Admin.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { roleOf } from "../../auth/Roles.ts"
@@ -33,7 +34,7 @@ export const Decision = (
 
 export default function Appeals(): ReactNode {
   const texts = useTexts("sanctions", sanctions)
-  const query = useInfiniteQuery({ ...appealsQuery(useAdmin()), staleTime: 0 })
+  const query = useInfiniteQuery({ ...appealsQuery(useAdmin()), ...polled })
   return (
     <PagedList query={query} empty={<EmptyQueue title={texts.noAppeals} />}>
       {(sanction) => (
