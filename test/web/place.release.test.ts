@@ -85,13 +85,14 @@ it("a thread keeps its place when one row comes and another goes, and after its 
     above.style.height = below.style.height = "50px"
     document.querySelector("main").append(below)
     window.swap = () => (below.remove(), document.querySelector("main").prepend(above))
+    window.grow = () => above.style.height = "200px"
   }`)
   await scrollTo(page, "No 5.", 60)
   await page.evaluate("swap()")
   await soon(async () => assert.closeTo(await topOf(row), 60, 2))
   for (let i = 0; i < 9; i++) await open(`/shortcuts?${i}`)
   await page.locator(".post").first().waitFor({ state: "detached" })
-  await page.evaluate("history.go(-9)")
+  await page.evaluate("grow(), history.go(-9)")
   await soon(async () => assert.closeTo(await topOf(row), 60, 2))
   await close()
 }, 120_000)

@@ -13,9 +13,16 @@ const friends = ["ada", "sam", "kim", "lea", "max", "ned", "ola"] as const
 export const makeCast = async (site: Site) => {
   const send = makeCall(site.url)
   const appToken = await appTokenOf(send, "read write follow admin:read admin:write")
+  const apply = (username: string, reason?: string) =>
+    send("POST", "/api/v1/accounts", appToken, {
+      username,
+      email: `${username}@rookery.example`,
+      password,
+      agreement: true,
+      reason
+    })
   const signUp = async (name: string) => {
-    const fields = { username: name, email: `${name}@rookery.example`, password, agreement: true }
-    const { access_token: token } = await send("POST", "/api/v1/accounts", appToken, fields)
+    const { access_token: token } = await apply(name)
     const call = (method: string, path: string, body?: object) => send(method, `/api/v1/${path}`, token, body)
     const post = (status: string, more = {}) => call("POST", "statuses", { status, ...more })
     return { name, token, call, post, id: (await call("GET", "accounts/verify_credentials")).id, profile: `/@${name}` }
@@ -56,7 +63,7 @@ export const makeCast = async (site: Site) => {
       throw new Error("home lacks posts")
     }
   })
-  return { ...people, lists, posts, tag }
+  return { ...people, apply, lists, posts, tag }
 }
 
 export type Cast = Awaited<ReturnType<typeof makeCast>>

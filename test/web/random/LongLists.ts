@@ -68,7 +68,7 @@ export const groupLife: Story = async (stage) => {
 }
 
 export const staffWork: Story = async (stage) => {
-  const { bob, eve, ivy, pia, scrolledStep, step, watch, zoe } = stage
+  const { apply, bob, eve, ivy, pia, scrolledStep, step, watch, zoe } = stage
   const appoint = () => ivy.call("PUT", `../x/admin/accounts/${bob.id}/role`, { role: "moderator" })
   await step("Ivy makes the viewer a moderator", appoint, "minute")
   const report = (comment: string) => pia.call("POST", "reports", { account_id: zoe.id, comment })
@@ -81,4 +81,16 @@ export const staffWork: Story = async (stage) => {
   await watch("/admin/log", "/admin/reports?show=resolved")
   await scrolledStep("Ivy limits Eve", () => ivy.call("POST", `admin/accounts/${eve.id}/action`, { type: "silence" }))
   await step("Ivy undoes it", () => ivy.call("POST", `admin/accounts/${eve.id}/unsilence`), "minute")
+
+  const setSignUp = (mode: string) => ivy.call("PATCH", "../x/admin/settings", { sign_up: mode })
+  let applicants = 0
+  const applyWith = async (reason: string) => {
+    await apply(`applicant${applicants++}`, reason)
+    return (await ivy.call("GET", "../x/admin/accounts/search?status=pending"))[0]
+  }
+  await step("Ivy asks for applications", () => setSignUp("approval"), "minute")
+  await watch("/admin/applications")
+  await scrolledStep("many people apply", async () => ids = await makeRows(stage, applyWith))
+  await removeRows(stage, ids, (id) => ivy.call("POST", `admin/accounts/${id}/reject`), scrolledStep)
+  await step("Ivy opens the sign-up again", () => setSignUp("open"), "minute")
 }

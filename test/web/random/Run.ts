@@ -19,7 +19,10 @@ export interface Stage extends Cast {
   /** The same for the other window. */
   readonly watch: (...paths: ReadonlyArray<string>) => Promise<void>
   readonly step: (name: string, act: () => Promise<unknown>, within?: keyof typeof limits) => Promise<void>
-  /** A step during which the other window is always scrolled. `act` gets the texts of the rows around its place. */
+  /**
+   * A step during which the other window is always scrolled. `act` gets the texts of the rows around its place. On each
+   * page, one such step of the story must leave a row on the screen, so that the place can be checked.
+   */
   readonly scrolledStep: (name: string, act: (rows: Rows) => Promise<unknown>) => Promise<void>
 }
 
@@ -65,17 +68,22 @@ export const play = async (
       await reload(window)
     }
   }
+  /** By story and page: whether one of its scrolled steps has compared a row's offsets. */
+  const checked = new Map<string, boolean>()
   /** Wraps an act in a check that the window keeps its place. */
-  const keepingPlace = (window: Window, choices: Seeded.Seeded, act: (rows: Rows) => Promise<unknown>) => async () => {
-    const { check, rows, text } = await scrollSomewhere(window, choices)
-    log.push(`  window ${window.name} ${text}`)
-    await act(rows)
-    const jump = await check(passTime)
-    if (jump === undefined) return
-    faults.push(`${title}: window ${window.name} lost its place at ${pathOf(window)}`)
-    log.push(`  JUMPED: ${jump}`)
-    printSteps()
-  }
+  const keepingPlace =
+    (window: Window, choices: Seeded.Seeded, act: (rows: Rows) => Promise<unknown>, needsRow = false) => async () => {
+      const where = `${title}: window ${window.name} at ${pathOf(window)}`
+      const { check, rows, text } = await scrollSomewhere(window, choices, needsRow)
+      log.push(`  window ${window.name} ${text}`)
+      await act(rows)
+      const { isChecked, jump } = await check(passTime)
+      if (needsRow) checked.set(where, isChecked || checked.get(where) === true)
+      if (jump === undefined) return
+      faults.push(`${where} lost its place`)
+      log.push(`  JUMPED: ${jump}`)
+      printSteps()
+    }
   const openIn = (window: Window, choices: Seeded.Seeded) => async (...paths: ReadonlyArray<string>) => {
     const path = choices.pick(paths)
     // An open chat adds the ids of its people to its address.
@@ -99,7 +107,7 @@ export const play = async (
           mayScroll && choices.chance(scrolledShare) ? keepingPlace(watching, choices, act) : act,
           limits[within]
         ),
-      scrolledStep: (text, act) => step(text, keepingPlace(watching, choices, act), limits.minute)
+      scrolledStep: (text, act) => step(text, keepingPlace(watching, choices, act, true), limits.minute)
     })
   }
   let hasPassed = false
@@ -112,6 +120,7 @@ export const play = async (
       await step(`window ${window.name} goes back`, () => window.page.goBack(), limits.minute, [window])
     }
     for (const story of Object.entries(last)) await tell(story, false)
+    for (const [where, isChecked] of checked) if (!isChecked) faults.push(`${where} had no row to check its place by`)
     faults.push(...problems.filter((text) => text.startsWith("error:")))
     hasPassed = faults.length === 0
     return faults

@@ -8,10 +8,26 @@ import { type Box, driftOf } from "./Drift.ts"
 /** Rows, and the controls that must stay where they are while they change what is below them. */
 const rowKinds = "article, li, tr, form, [data-row], .person, .tabs, .reply-box, .more-replies"
 
-/** What is in these belongs to their row, scrolls by itself, or does not scroll. */
-const closed = "article, nav, dialog, [role='dialog'], .reply-box, .composer, details:not([open])"
+const rowSelector = `:is(${rowKinds}):not(:has(article, tr, [data-row]))`
 
-const rowSelector = `:is(${rowKinds}):not(:is(${closed}) *, :has(article, tr, [data-row]))`
+/** What is in these belongs to their row, scrolls by itself, does not scroll, or is on a hidden page. */
+const closed =
+  "article, nav, dialog, [role='dialog'], .reply-box, .composer, details:not([open]), [style*='display: none']"
+
+/** Whether a box stands right above or below one of its class. So a list of any other kind has rows too. */
+const isRepeated = (box: HTMLElement): boolean =>
+  box.matches(":is(div, a)[class]") &&
+  [box.previousElementSibling, box.nextElementSibling].some((other) =>
+    other instanceof HTMLElement && other.classList[0] === box.classList[0] && other.offsetLeft === box.offsetLeft
+  )
+
+/** In the order of the page. A repeated box counts only if it is in no row, and holds none. */
+const rowsIn = (parent: Element, isInRow = false): ReadonlyArray<HTMLElement> =>
+  [...parent.children as HTMLCollectionOf<HTMLElement>].flatMap((child) => {
+    const isRow = child.matches(rowSelector)
+    const inner = child.matches(closed) ? [] : rowsIn(child, isInRow || isRow)
+    return isRow || (!isInRow && inner.length === 0 && isRepeated(child)) ? [child, ...inner] : inner
+  })
 
 /** The height of the page's title, which covers what scrolls below it. */
 export const titlePixels = 56
@@ -59,7 +75,7 @@ export const keepPlace = (
 
   const measure = (): ReadonlyArray<Measured> => {
     const edge = isPage ? titlePixels : scroller.getBoundingClientRect().top
-    return [...content.querySelectorAll<HTMLElement>(rowSelector)].flatMap((element) => {
+    return rowsIn(content).flatMap((element) => {
       const { bottom, height, top } = element.getBoundingClientRect()
       // The rows of hidden pages have no height.
       return height === 0
