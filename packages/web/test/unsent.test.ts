@@ -49,3 +49,10 @@ it("keeps the input of every form: use KeptForm, and give text fields a name and
   const others = sources.filter(({ text }) => /<form\s/.test(text) || textFields(text).some(isLost))
   assert.sameMembers(others.map(({ file }) => file), Object.keys(exceptions))
 })
+
+it("resets the choices that a form holds in its state: give its KeptForm an onReset", () => {
+  const hasChoiceInState = /\bname=[^<]*?\s(?:checked|isOn)=|<RuleChoices [^>]*onChange/
+  const forms = sources.filter(({ text }) => text.includes("<KeptForm") && hasChoiceInState.test(text))
+  assert.isNotEmpty(forms)
+  assert.deepStrictEqual(forms.filter(({ text }) => !text.includes("onReset=")).map(({ file }) => file), [])
+})

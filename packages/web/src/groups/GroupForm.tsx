@@ -1,6 +1,6 @@
 /** The settings of a group, for a new one and to change one. */
 import "../styles/forms.css"
-import { type GroupVisibility, type Joining, joinings, rulesMax, visibilities } from "@rookery/domain/groups/Groups"
+import { joinings, rulesMax, visibilities } from "@rookery/domain/groups/Groups"
 import * as Limits from "@rookery/domain/Limits"
 import { type ReactNode, type Ref, useId, useRef, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
@@ -96,6 +96,8 @@ const TextFields = ({ group, nameProblem, username }: TextFieldsProps): ReactNod
   )
 }
 
+type Chosen = Partial<Pick<Group, "discoverable" | "joining" | "posting" | "visibility">>
+
 interface GroupFormProps {
   /** Undefined for a new group. */
   readonly group?: Group
@@ -106,14 +108,13 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const call = useAdmin()
-  const [visibility, setVisibility] = useState<GroupVisibility>(group?.visibility ?? "public")
+  const [chosen, setChosen] = useState<Chosen>({})
+  const choose = (change: Chosen): void => setChosen((before) => ({ ...before, ...change }))
   // Until somebody chooses, each setting follows the one before it, like the defaults of the server.
-  const [chosenJoining, setJoining] = useState<Joining>()
-  const joining = chosenJoining ?? group?.joining ?? (visibility === "private" ? "invitation" : "open")
-  const [isListed, setListed] = useState<boolean>()
-  const discoverable = isListed ?? group?.discoverable ?? joining !== "invitation"
-  const [chosenPosting, setPosting] = useState<Group["posting"]>()
-  const posting = chosenPosting ?? group?.posting ?? "members"
+  const visibility = chosen.visibility ?? group?.visibility ?? "public"
+  const joining = chosen.joining ?? group?.joining ?? (visibility === "private" ? "invitation" : "open")
+  const discoverable = chosen.discoverable ?? group?.discoverable ?? joining !== "invitation"
+  const posting = chosen.posting ?? group?.posting ?? "members"
   const replyTexts = useReplyTexts()
   const [nameProblem, setNameProblem] = useState<string>()
   const username = useRef<HTMLInputElement>(null)
@@ -130,7 +131,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
     })
   }
   return (
-    <KeptForm name={`groups/${group?.id ?? "new"}`} save={save} onSaved={onSaved}>
+    <KeptForm name={`groups/${group?.id ?? "new"}`} save={save} onSaved={onSaved} onReset={() => setChosen({})}>
       <TextFields group={group} nameProblem={nameProblem} username={username} />
       {group === undefined && (
         <fieldset className="field">
@@ -141,7 +142,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
               value={one}
               name="visibility"
               isOn={one === visibility}
-              onChoose={() => setVisibility(one)}
+              onChoose={() => choose({ visibility: one })}
             >
               {texts.visibility[one]}
               <span className="field-hint">{texts.visibilityHints[one]}</span>
@@ -153,17 +154,22 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
       <fieldset className="field">
         <legend>{texts.whoJoins}</legend>
         {joinings.map((one) => (
-          <Choice key={one} value={one} name="joining" isOn={one === joining} onChoose={() => setJoining(one)}>
+          <Choice key={one} value={one} name="joining" isOn={one === joining} onChoose={() => choose({ joining: one })}>
             {texts.joining[one]}
           </Choice>
         ))}
       </fieldset>
-      <Switch name="discoverable" label={texts.discoverable} isOn={discoverable} onChange={setListed} />
+      <Switch
+        name="discoverable"
+        label={texts.discoverable}
+        isOn={discoverable}
+        onChange={(isOn) => choose({ discoverable: isOn })}
+      />
       <Switch
         name="posting"
         label={replyTexts.posting}
         isOn={posting === "moderators"}
-        onChange={(isOn) => setPosting(isOn ? "moderators" : "members")}
+        onChange={(isOn) => choose({ posting: isOn ? "moderators" : "members" })}
       />
       <Submit action={group ? words.save : texts.createNow} />
     </KeptForm>

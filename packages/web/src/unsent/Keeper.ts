@@ -79,6 +79,10 @@ export const makeKeeper = (key: string | undefined, onStatus: (status: Status) =
     for (const field of fields()) {
       if (field.name in before || field.name in changes) put(field, changes[field.name]?.value ?? field.initial())
     }
+    // Filling a choice clicks it, which a component cannot tell from the person's own choice.
+    if (Object.keys(before).length > 0 && Object.keys(changes).length === 0) {
+      root?.dispatchEvent(new Event("reset", { bubbles: true }))
+    }
     follow()
   }
   const show = (saved: Saved | undefined): void => {

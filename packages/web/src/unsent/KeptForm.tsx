@@ -24,6 +24,8 @@ export interface KeptFormProps<T> {
   readonly onSaved?: ((result: T) => void) | undefined
   /** Adds the button "Cancel", which discards the input. Every other way to leave keeps it. */
   readonly onCancel?: (() => void) | undefined
+  /** Called when all input is discarded, here or in another tab. A form that holds choices in its state resets it here. */
+  readonly onReset?: () => void
   /** Whether the fields go back to their default values after saving, as in a form that adds something. */
   readonly clears?: boolean
   /** Returns a better text for a failure than the general one, if there is one. */
@@ -41,7 +43,7 @@ interface State {
 const StateContext = createContext<State>({})
 
 const Form = <T,>(props: KeptFormProps<T>): ReactNode => {
-  const { children, className = "form", clears = false, explain, name, onCancel, onSaved, save } = props
+  const { children, className = "form", clears = false, explain, name, onCancel, onReset, onSaved, save } = props
   const words = useWords()
   const { attach, discard, isChanged, onChange, restored, send, warning } = useKept(name)
   const [state, setState] = useState<State>({})
@@ -72,7 +74,7 @@ const Form = <T,>(props: KeptFormProps<T>): ReactNode => {
     [discard, onCancel, state, warning]
   )
   return (
-    <form ref={attach} className={className} onChange={onChange} onSubmit={onSubmit}>
+    <form ref={attach} className={className} onChange={onChange} onReset={onReset} onSubmit={onSubmit}>
       {restored}
       <StateContext value={shared}>{children}</StateContext>
     </form>

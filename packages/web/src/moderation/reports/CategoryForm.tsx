@@ -25,11 +25,19 @@ export const CategoryForm = ({ onClose, report }: CategoryFormProps): ReactNode 
   const inForce = useQuery(instanceQuery(useApi())).data?.rules ?? []
   const rules = [...inForce, ...report.rules.filter(({ id }) => !inForce.some((rule) => rule.id === id))]
   const [category, setCategory] = useState(report.category)
-  const [chosen, setChosen] = useState<ReadonlyArray<string>>(report.rules.map(({ id }) => id))
+  const cited = report.rules.map(({ id }) => id)
+  const [chosen, setChosen] = useState<ReadonlyArray<string>>(cited)
   const save = (): Promise<boolean> =>
     change("PATCH", `reports/${report.id}`, { category, ruleIds: category === "violation" ? chosen : [] })
   return (
-    <KeptForm name={`reports/${report.id}`} className="dialog-body" save={save} onSaved={onClose} onCancel={onClose}>
+    <KeptForm
+      name={`reports/${report.id}`}
+      className="dialog-body"
+      save={save}
+      onSaved={onClose}
+      onCancel={onClose}
+      onReset={() => (setCategory(report.category), setChosen(cited))}
+    >
       <fieldset className="field">
         <legend>{texts.category}</legend>
         {categories.filter((one) => one !== "violation" || rules.length > 0).map((one) => (

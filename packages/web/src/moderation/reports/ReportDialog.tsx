@@ -94,7 +94,14 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const more = useTexts("reports", reports)
   const rules = useQuery(instanceQuery(api)).data?.rules ?? []
   const [ruleIds, setRuleIds] = useState<ReadonlyArray<string>>([])
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(first === undefined ? [] : [first.id]))
+  const chosenAtFirst = new Set(first === undefined ? [] : [first.id])
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(chosenAtFirst)
+  const reset = (): void => {
+    setStep("why")
+    setCategory(undefined)
+    setRuleIds([])
+    setChosen(chosenAtFirst)
+  }
 
   const { data: recent = [], isPending } = useQuery(recentPostsQuery(api, account.id))
   const posts = first === undefined ? recent : [first, ...recent.filter(({ id }) => id !== first.id)]
@@ -127,6 +134,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
       save={next}
       onSaved={() => setStep("sent")}
       onCancel={step === "why" ? onClose : undefined}
+      onReset={reset}
     >
       {step === "why" && (
         <fieldset className="field">

@@ -90,6 +90,7 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
       save={send}
       onSaved={done}
       onCancel={onClose}
+      onReset={() => (setKind("none"), setResolveChoice(undefined))}
     >
       <fieldset className="field">
         <legend>{texts.action}</legend>
