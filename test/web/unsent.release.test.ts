@@ -2,10 +2,10 @@
 import { assert, beforeAll, describe, it } from "@effect/vitest"
 import { accountsKey } from "@rookery/web/StorageKeys"
 import type { Locator, Page } from "playwright-core"
-import { choose, follow, press, sees, seesSaved, textBox } from "./PageSteps.ts"
+import { choose, follow, press, sees, seesSaved, setHidden, textBox } from "./PageSteps.ts"
 import { landscape } from "./Pictures.ts"
-import { makeCall } from "./Seed.ts"
-import { callAs, runSql, soon, useSite, visitAs } from "./Site.ts"
+import { appTokenOf, makeCall, password } from "./Seed.ts"
+import { callAs, postWith, runSql, soon, useSite, visitAs } from "./Site.ts"
 
 const site = useSite()
 
@@ -95,6 +95,93 @@ describe("a chat", () => {
     await page.getByText(/This page doesn.t exist/).waitFor()
     await close()
   }, millisMax)
+
+  /** Returns to the tab after its data has become stale. */
+  const returnLater = async (page: Page) => {
+    await setHidden(page, true)
+    await page.clock.setSystemTime(await page.evaluate<number>("Date.now()") + 60_000)
+    await setHidden(page, false)
+  }
+  const signUp = async (username: string) => {
+    const call = makeCall(site().url)
+    const fields = { username, email: `${crypto.randomUUID()}@rookery.example`, password, agreement: true }
+    const { access_token: token } = await call("POST", "/api/v1/accounts", await appTokenOf(call), fields)
+    return { token, id: (await call("GET", "/api/v1/accounts/verify_credentials", token)).id }
+  }
+  const openChat = async (name: string) => {
+    const { id, token } = await signUp(name)
+    const visited = await visitAs(site(), "marta", `/conversations/@${name}`)
+    await visited.page.waitForURL(`**/@${name}?people=${id}`)
+    await line(visited.page).fill("A secret")
+    return { ...visited, id, token }
+  }
+
+  it("follows a rename while it is open", async () => {
+    const { close, id, page } = await openChat("pia")
+    await asOwner("POST", `accounts/${id}/rename`, { username: "pina", redirect: false })
+    await returnLater(page)
+    await page.waitForURL(`**/@pina?people=${id}`)
+    assert.strictEqual(await line(page).inputValue(), "A secret")
+    await close()
+  }, millisMax)
+
+  /** Lets the lookup of `name` find another account, as after a move or a deletion. */
+  const giveName = async (page: Page, name: string, id: string) => {
+    const account = await callAs(site(), "marta", "GET", `accounts/${id}`)
+    await page.route(`**/lookup?acct=${name}`, (route) => route.fulfill({ json: { ...account, acct: name } }))
+  }
+
+  it("does not switch to a stranger who takes the name while it is open", async () => {
+    const { close, id, page } = await openChat("eva")
+    await giveName(page, "eva", person("sam").id)
+    await page.route((url) => url.searchParams.get("id[]") === id, (route) => route.fulfill({ json: [] }))
+    await returnLater(page)
+    await page.getByText(/This page doesn.t exist/).waitFor()
+    assert.include(page.url(), `?people=${id}`)
+    await close()
+  }, millisMax)
+
+  it("takes its draft along to a moved account, but not to the account that a link names", async () => {
+    const { close, id, page, token } = await openChat("ann_east")
+    const successor = await signUp("ann")
+    await page.goto(`/conversations/@ann?people=${id}`)
+    await page.waitForURL(`**/@ann?people=${successor.id}`)
+    await holds(line(page), "")
+    await makeCall(site().url)("PATCH", "/api/v1/accounts/update_credentials", token, { note: "Moved to @ann" })
+    await page.goto("/drafts")
+    await follow(page, "Continue")
+    await page.waitForURL(`**/@ann?people=${successor.id}`)
+    await holds(line(page), "A secret")
+    assert.hasAllKeys(await stored(page), [`rookery-draft:${person("marta").id}:chat=${successor.id}`])
+    await close()
+  }, millisMax)
+
+  it("parts what is typed during an upload", async () => {
+    const { close, page } = await visitAs(site(), "marta", "/conversations/@sam")
+    await holdNext(page, "**/api/v2/media")
+    const uploading = page.waitForRequest("**/api/v2/media")
+    const file = { name: "a.jpg", mimeType: "image/jpeg", buffer: await landscape(0) }
+    await page.locator(".message-form input[type=file]").setInputFiles(file)
+    await uploading
+    await type(page, "three", "four", "")
+    assert.strictEqual(await line(page).inputValue(), "three\nfour\n")
+    await close()
+  }, millisMax)
+
+  it("gives all failed messages back when the storage is full, and sends each once", async () => {
+    const { close, page } = await visitAs(site(), "marta", "/conversations/@lena")
+    const release = await holdNext(page, "**/api/v1/statuses")
+    await type(page, "one", "")
+    await page.evaluate(`Storage.prototype.setItem = () => { throw new DOMException("", "QuotaExceededError") }; 0`)
+    await type(page, "two", "thr")
+    release("abort")
+    await holds(line(page), "one\ntwo\nthr")
+    await line(page).press("Enter")
+    await soon(async () =>
+      assert.deepStrictEqual(await page.locator(".bubble .post-text").allInnerTexts(), ["one\ntwo\nthr"])
+    )
+    await close()
+  }, millisMax)
 })
 
 describe("the composer", () => {
@@ -121,23 +208,37 @@ describe("the composer", () => {
     await close()
   }, millisMax)
 
-  it("leaves a scheduled post at the time that it got during the edit", async () => {
+  it.each(["the edit", "an upload"])("leaves a scheduled post at the time that it got during %s", async (during) => {
     const scheduled_at = new Date(Date.now() + 86_400_000).toISOString()
     const { id } = await callAs(site(), "lena", "POST", "statuses", { status: "Later 1", scheduled_at })
     const read = () => callAs(site(), "lena", "GET", `scheduled_statuses/${id}`)
     const { close, page } = await visitAs(site(), "lena", "/drafts", { timezoneId: "UTC" })
     await follow(page, "Edit")
     await textBox(page).fill("Later 2")
+    const release = await holdNext(page, "**/api/v2/media")
+    if (during === "an upload") {
+      const file = { name: "a.jpg", mimeType: "image/jpeg", buffer: await landscape(0) }
+      await page.locator("dialog input[type=file]").setInputFiles(file)
+    }
     await press(page, "Close")
     await press(page, "Change time")
     const later = new Date(Date.now() + 5 * 86_400_000).toISOString().slice(0, 16)
     await shown(page, "[type=datetime-local]").fill(later)
     await press(page, "Save")
+    if (during === "an upload") {
+      await follow(page, "Edit")
+      await holds(textBox(page), "Later 2")
+      await press(page, "Close")
+      await textBox(page).waitFor({ state: "detached" })
+      release("continue")
+      await soon(async () => assert.include(Object.values(await stored(page)).join(), "focus"))
+    }
     await follow(page, "Edit")
     await holds(textBox(page), "Later 2")
     await press(page, "Schedule")
     await soon(async () => assert.strictEqual((await read()).params.text, "Later 2"))
     assert.strictEqual((await read()).scheduled_at, `${later}:00.000Z`)
+    await callAs(site(), "lena", "DELETE", `scheduled_statuses/${id}`)
     await close()
   }, millisMax)
 })
@@ -228,6 +329,34 @@ describe("a form", () => {
     await page.locator("[name=username]").press("Enter")
     assert.include((await sent).postDataJSON(), { visibility: "private", joining: "open", posting: "moderators" })
     await hasNothingStored(page)
+    await close()
+  }, millisMax)
+
+  it('forgets choices at "Start over", so that they follow each other again', async () => {
+    const { close, page } = await visitAs(site(), "ada", "/groups/new")
+    const isChecked = (selector: string, isOn = true) =>
+      soon(async () => assert.strictEqual(await shown(page, selector).isChecked(), isOn, selector))
+    await page.locator("[value=invitation]").check()
+    await page.locator("[name=discoverable]").check()
+    await page.reload()
+    await press(page, "Start over")
+    await isChecked("[value=open]")
+    await page.locator("[value=private]").check()
+    await isChecked("[value=invitation]")
+    await isChecked("[name=discoverable]", false)
+
+    const { id } = await callAs(site(), "sam", "POST", "statuses", { status: "Cheap seeds" })
+    const report = async () => {
+      await page.goto(`/@sam/${id}`)
+      await postWith(page, "Cheap seeds").getByRole("button", { name: "More" }).click()
+      await choose(page, "Report sam")
+    }
+    await report()
+    await page.locator("[value=spam]").check()
+    await report()
+    await isChecked("[value=spam]")
+    await press(page, "Start over")
+    await isChecked("[value=spam]", false)
     await close()
   }, millisMax)
 

@@ -12,14 +12,13 @@ import { useGrowing } from "../fields/useGrowing.ts"
 import { PictureList } from "../media/PictureList.tsx"
 import { usePictures } from "../media/usePictures.ts"
 import { navigate } from "../navigation/History.ts"
+import { MatchContext } from "../navigation/Page.ts"
 import { useNow } from "../parts/Time.tsx"
 import { directionOfField } from "../posts/Direction.ts"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, empty } from "../write/drafts/Draft.ts"
-
-import { MatchContext } from "../navigation/Page.ts"
 import { useDraft } from "../write/drafts/useDraft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { acceptedFiles, charactersLeft, isReady, limitsOf, takesFiles } from "../write/Limits.ts"
@@ -81,6 +80,12 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
   const submit = (changes: Partial<Outgoing> = {}): void => {
     if (maySend) send({ ...outgoingOf(draft), ...changes })
     field.current!.focus()
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    // While a text cannot be sent, as during an upload, Enter parts it from the next text with a line break.
+    if (!isSendKey(event) || (!maySend && draft.text.trim() !== "")) return
+    event.preventDefault()
+    submit()
   }
   useGrowing(field)
   useForm(form, { onSend: () => submit(), onFiles: pictures.add })
@@ -147,7 +152,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
           aria-label={conversationsOf(words).placeholder}
           placeholder={conversationsOf(words).placeholder}
           onChange={({ target }) => (dismiss(), change({ text: target.value }))}
-          onKeyDown={(event) => isSendKey(event) && (event.preventDefault(), submit())}
+          onKeyDown={onKeyDown}
           onPaste={pasteFilesTo(pictures.add)}
         />
         <button className="button button-main" disabled={!maySend}>{conversationsOf(words).send}</button>

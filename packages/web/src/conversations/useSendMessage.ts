@@ -62,8 +62,14 @@ const subscribe = (listener: () => void): () => void => {
 
 const same = (draft: Draft): Draft => draft
 
+const joined = (drafts: ReadonlyArray<Draft>): Draft => ({
+  ...drafts[0]!,
+  text: drafts.map(({ text }) => text).filter((text) => text !== "").join("\n"),
+  pictures: drafts.flatMap(({ pictures }) => pictures)
+})
+
 const deliver = (api: Api, key: string, update: Update, { draft, people, replyTo, text }: Outgoing): Promise<Post> => {
-  const save = (attempt: Attempt): void => update(same, { attempt })
+  const save = (attempt: Attempt): void => void update(same, { attempt })
   const send = (target: Target) =>
     sendOnce(api, messageTo(people, draft, text), target, load(localStorage, key)?.attempt, save)
   return send({ replyTo }).catch((error: unknown) => {
@@ -88,7 +94,10 @@ export const useSendMessage = (
   const waiting = useSyncExternalStore(subscribe, () => lineOf(key))
 
   const isPaused = waiting.length === 0
-  /** Moves the first message back into the input line, if that is empty. Returns whether it was. */
+  /**
+   * Moves the first message back into the input line, if that is empty. Returns whether the line now holds just that
+   * message. If the browser has no room to store the other messages, they go into the line too.
+   */
   const pause = ([first, ...rest]: ReadonlyArray<Draft>, forgetsAttempt: boolean): boolean => {
     let isReturned = false
     update((draft) => {
@@ -96,12 +105,13 @@ export const useSendMessage = (
       return isReturned ? first! : draft
     })
     const left = isReturned ? rest : [first!, ...rest]
-    update(same, {
-      waiting: left.length === 0 ? undefined : left,
-      isReturned,
-      ...forgetsAttempt && { attempt: undefined }
-    })
-    return isReturned
+    const attempt = forgetsAttempt ? undefined : load(localStorage, key)?.attempt
+    const isStored = update(same, { waiting: left.length === 0 ? undefined : left, isReturned, attempt })
+    if (isStored || left.length === 0) return isReturned
+    // The stored draft may still list some of these messages, which would then be sent twice.
+    localStorage.removeItem(key)
+    update((draft) => joined(isReturned ? [draft, ...left] : [...left, draft]), { attempt })
+    return false
   }
   const fail = (error: unknown): void => {
     const isEarlier = error instanceof PublishedEarlier

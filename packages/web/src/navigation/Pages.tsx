@@ -62,6 +62,9 @@ const LoadedPage = ({ match, search }: { readonly match: Match; readonly search:
   return match.route.isDialog === true ? <BrokenDialog onClose={leave} /> : <Broken />
 }
 
+/** `setAddress` changes the query of an entry, and keeps its key. */
+const isSame = (one: Entry, other: Entry): boolean => one.key === other.key && one.search === other.search
+
 /** Returns the entries whose pages stay in memory: the current one, and those that were shown last. */
 const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
   const [recent, setRecent] = useState([entry])
@@ -75,7 +78,7 @@ const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
       predicate: ({ queryKey }) => isGone(queryKey[1] as Partial<TimelineName>)
     })
   }, [queries, recent])
-  if (recent[0]?.key === entry.key) return recent
+  if (isSame(recent[0]!, entry)) return recent
   const next = [entry, ...recent.filter(({ key }) => key !== entry.key)].filter((one, i) =>
     i < pagesMax || one === startPage
   )
@@ -86,7 +89,10 @@ const useRecent = (entry: Entry): ReadonlyArray<Entry> => {
 /** Browsers keep about so many history entries. */
 const visitsMax = 50
 
-/** An object for each entry, the last shown at the end. Its place is kept under it, also after its page has left memory. */
+/**
+ * An object for each entry, the last shown at the end. The entry's place is kept under it. After its page has left memory,
+ * only rows that the page renders at once are found again, as in a thread. A `LongList` has none at first.
+ */
 const visits = new Map<string, object>()
 
 const visitOf = (key: string): object => {
@@ -123,7 +129,7 @@ const isDialog = (entry: Entry): boolean => findRoute(entry.path)?.route.isDialo
 const usePageBelow = (entry: Entry): Entry => {
   const [below, setBelow] = useState(startPage)
   if (isDialog(entry)) return below
-  if (below.key !== entry.key) setBelow(entry)
+  if (!isSame(below, entry)) setBelow(entry)
   return entry
 }
 

@@ -10,12 +10,12 @@ import { partsOf, withParts } from "./ThreadParts.ts"
 
 /**
  * Changes the draft by a function, for changes that arrive later, also after the form has closed. `progress` is saved
- * with it.
+ * with it. Returns whether the browser has stored both.
  */
 export type Update = (
   change: (draft: Draft) => Draft,
   progress?: Pick<Drafts.Saved, "attempt" | "isReturned" | "waiting">
-) => void
+) => boolean
 
 interface DraftState {
   readonly draft: Draft
@@ -32,6 +32,10 @@ interface DraftState {
   readonly discard: () => void
 }
 
+/** Another form may have stored an edit for another version of the post than `start`. */
+const draftIn = (saved: Drafts.Saved, start: Draft, isEdit: boolean): Draft =>
+  isEdit ? continued(saved, start).draft : saved.draft
+
 /**
  * `start` is what the draft begins with, such as the names of the people whom it answers. With `isEdit`, it is a post
  * as the server has it now.
@@ -44,31 +48,34 @@ export const useDraft = (key: string, start: Draft, isEdit = false): DraftState 
   const [isRestored, setRestored] = useState(saved !== undefined)
   const [hasNoRoom, setNoRoom] = useState(false)
   const latest = useRef(draft)
-  /** Whether the storage may have a newer draft than `latest`, since the form is closed or its page is hidden. */
-  const isBehind = useRef(false)
+  /** While the form is closed or its page is hidden, the storage may get a newer draft than `latest`. */
+  const isClosed = useRef(false)
+  /** Without room in the storage, only `latest` has the draft. */
   const isStored = useRef(true)
   const [wasSending] = useState(() => isSending(key))
   const show = useCallback((next: Drafts.Saved | undefined): void => {
     // The form that has sent the draft is about to close, and shows the text until then.
     if (next === undefined && isSending(key) && !wasSending) return
-    latest.current = next?.draft ?? blank
+    latest.current = next === undefined ? blank : draftIn(next, blank, isEdit)
     setDraft(latest.current)
     if (next === undefined) setRestored(false)
-  }, [blank, key, wasSending])
+  }, [blank, isEdit, key, wasSending])
   useEffect(() => {
-    if (isBehind.current && !isEdit) show(Drafts.load(localStorage, key))
-    isBehind.current = false
+    if (isClosed.current && isStored.current && !isEdit) show(Drafts.load(localStorage, key))
+    isClosed.current = false
     const unwatch = watch(key, show)
     return () => {
-      isBehind.current = isStored.current
+      isClosed.current = true
       unwatch()
     }
   }, [isEdit, key, show])
   const update: Update = (change, progress) => {
     // What somebody typed now would be neither sent nor kept.
-    if (isSending(key)) return
+    if (isSending(key)) return false
     const stored = Drafts.load(localStorage, key)
-    if (isBehind.current) latest.current = stored?.draft ?? withParts(latest.current, partsOf(blank))
+    if (isClosed.current && isStored.current) {
+      latest.current = stored === undefined ? withParts(latest.current, partsOf(blank)) : draftIn(stored, blank, isEdit)
+    }
     latest.current = change(latest.current)
     setDraft(latest.current)
     const next = { ...stored, ...progress, draft: latest.current, original: isEdit ? start : undefined, at: Date.now() }
@@ -76,6 +83,7 @@ export const useDraft = (key: string, start: Draft, isEdit = false): DraftState 
     const isKept = hasInput || next.waiting !== undefined || uploadsOf(key).length > 0
     isStored.current = keep(key, isKept ? next : undefined, show)
     setNoRoom(!isStored.current)
+    return isStored.current
   }
   return {
     draft,
@@ -84,7 +92,7 @@ export const useDraft = (key: string, start: Draft, isEdit = false): DraftState 
     wasAttempted: saved?.attempt !== undefined,
     hasNoRoom,
     update,
-    change: (changes) => update((current) => ({ ...current, ...changes })),
+    change: (changes) => void update((current) => ({ ...current, ...changes })),
     discard: () => {
       setRestored(false)
       update(() => start)
