@@ -84,15 +84,25 @@ it("says who would be locked out, leads a password to linking, and ends by a com
   assert.strictEqual(await ann.locator("input[type=password]").count(), 0)
 
   await runSql(site(), (sql) => sql`UPDATE accounts SET password_hash = NULL WHERE username = 'ann'`)
+  const save = page.getByRole("button", { name: "Save" })
+  await page.getByLabel("Issuer URL").fill(`${issuer}/`)
+  await page.getByLabel("Client secret").fill("mistyped")
+  await save.click()
+  await page.getByText("refuses this client id or secret").waitFor()
+  Object.assign(provider.model, { checksCodeFirst: true })
+  await save.click()
+  await dialog.getByText("couldn’t confirm the new secret").waitFor()
+  await dialog.getByRole("button", { name: "Cancel" }).click()
+
   await page.getByLabel("Issuer URL").fill("http://127.0.0.1/other")
-  await page.getByRole("button", { name: "Save" }).click()
+  await save.click()
   await dialog.getByText("Locked out: 1.").waitFor()
   await dialog.getByText("passwords work again").waitFor()
   await dialog.getByRole("button", { name: "Cancel" }).click()
 
   assert.include((await accounts("password", "olga")).output, "must log in through single sign-on")
   assert.include((await accounts("password", "ann", "--password", password)).output, "only leads to linking")
-  assert.include((await accounts("allow-passwords")).output, "no longer required")
+  assert.include((await accounts("allow-passwords")).output, "no longer required. Passwords work within")
   await soon(async () => assert.notInclude(await logInPage(), "<details"))
   const olga = (await visit(site(), "/log-in")).page
   await logIn(olga, "olga")

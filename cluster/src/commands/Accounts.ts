@@ -164,9 +164,9 @@ const allowPasswords = Command.make(
     Accounts.allowPasswords(input.reason).pipe(
       Effect.tap((changed) =>
         Console.log(
-          `${
-            changed ? "single sign-on is no longer required" : "single sign-on is not required"
-          }, so passwords work. ` +
+          (changed
+            ? "single sign-on is no longer required. Passwords work within a few seconds. "
+            : "single sign-on is not required, so passwords work. ") +
             'For an account without one, run "rookery accounts password NAME"'
         )
       ),

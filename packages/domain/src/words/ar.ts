@@ -227,6 +227,7 @@ export const ar: Texts = {
     notAskedAgain: (provider) =>
       `لم يطلب منك ${provider} تسجيل الدخول من جديد. سجّل الخروج من ${provider} ثم حاول مجددًا.`,
     useOtherIdentity: (provider) => `سجّل الخروج من ${provider} وحاول بحساب آخر.`,
+    withoutPassword: (link) => `إن لم تكن للحساب كلمة مرور، فاختر أولًا «${link}» في صفحة تسجيل الدخول.`,
     addressTaken: (address, provider) =>
       `لا يمكن استخدام عنوانك ${address} لحساب جديد لأن حسابًا هنا يستخدمه. سجّل الدخول إليه بكلمة مروره، ثم اربط ${provider} من الإعدادات.`,
     askStaff: (contact) => `للمساعدة راسل ${contact}.`,

@@ -244,6 +244,7 @@ export const de: Texts = {
     notAskedAgain: (provider) =>
       `${provider} hat dich nicht neu anmelden lassen. Melde dich bei ${provider} ab und versuche es dann noch einmal.`,
     useOtherIdentity: (provider) => `Melde dich bei ${provider} ab und versuche es mit einem anderen Konto.`,
+    withoutPassword: (link) => `Hat das Konto kein Passwort, wähle zuerst „${link}“ auf der Anmeldeseite.`,
     addressTaken: (address, provider) =>
       `Deine Adresse ${address} kann kein neues Konto bekommen, weil hier schon eines sie hat. Melde dich mit dessen Passwort an und verknüpfe dann ${provider} in den Einstellungen.`,
     askStaff: (contact) => `Hilfe bekommst du bei ${contact}.`,

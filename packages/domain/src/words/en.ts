@@ -260,6 +260,7 @@ export const en = {
     notAskedAgain: (provider: string) =>
       `${provider} didn’t ask you to log in again. Log out at ${provider}, then try again.`,
     useOtherIdentity: (provider: string) => `Log out at ${provider}, and try again with another account.`,
+    withoutPassword: (link: string) => `If the account has no password, first choose “${link}” on the login page.`,
     addressTaken: (address: string, provider: string) =>
       `Your address ${address} can’t be used for a new account, since one here already has it. Log in to that account with its password, then link ${provider} in the settings.`,
     askStaff: (contact: string) => `For help, write to ${contact}.`,

@@ -243,6 +243,8 @@ export const es: Texts = {
     notAskedAgain: (provider) =>
       `${provider} no te pidió iniciar sesión otra vez. Cierra la sesión en ${provider} e inténtalo de nuevo.`,
     useOtherIdentity: (provider) => `Cierra la sesión en ${provider} e inténtalo con otra cuenta.`,
+    withoutPassword: (link) =>
+      `Si la cuenta no tiene contraseña, elige primero «${link}» en la página de inicio de sesión.`,
     addressTaken: (address, provider) =>
       `Tu dirección ${address} no sirve para una cuenta nueva porque ya la tiene otra. Inicia sesión en ella con su contraseña y vincula ${provider} en los ajustes.`,
     askStaff: (contact) => `Si necesitas ayuda, escribe a ${contact}.`,

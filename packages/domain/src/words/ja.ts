@@ -237,6 +237,7 @@ export const ja: Texts = {
     notAskedAgain: (provider) =>
       `${provider} が再ログインを求めませんでした。${provider} からログアウトして、もう一度お試しください。`,
     useOtherIdentity: (provider) => `${provider} からログアウトして、別のアカウントでお試しください。`,
+    withoutPassword: (link) => `パスワードのないアカウントの場合は、先にログインページで「${link}」を選んでください。`,
     addressTaken: (address, provider) =>
       `アドレス ${address} は既存のアカウントで使われているため、新しいアカウントには使えません。そのアカウントにパスワードでログインし、設定で ${provider} を連携してください。`,
     askStaff: (contact) => `お困りの場合は ${contact} にご連絡ください。`,

@@ -213,6 +213,7 @@ export const zh: Texts = {
       `${provider} 没有响应，或未接受本服务器。请几分钟后重试。如果问题持续，请告知本服务器的运营者，原因已记录在日志中。`,
     notAskedAgain: (provider) => `${provider} 没有要求你重新登录。请先退出 ${provider}，然后重试。`,
     useOtherIdentity: (provider) => `请退出 ${provider}，换一个账号重试。`,
+    withoutPassword: (link) => `如果该账号没有密码，请先在登录页面选择“${link}”。`,
     addressTaken: (address, provider) =>
       `你的地址 ${address} 已被本站的一个账号使用，不能用于新账号。请用密码登录该账号，然后在设置中关联 ${provider}。`,
     askStaff: (contact) => `如需帮助，请写信至 ${contact}。`,

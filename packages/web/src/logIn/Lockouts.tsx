@@ -13,8 +13,8 @@ import { useLocale } from "../words/Words.ts"
 interface Change {
   /** The settings after the change. Without an issuer, single sign-on is off. */
   readonly after: { readonly issuer?: string; readonly required?: boolean }
-  /** What else follows from the change. Only the server knows whether two spellings are the same issuer. */
-  readonly meanings: (changesIssuer: boolean) => ReadonlyArray<string>
+  /** What else follows from the change. */
+  readonly meanings: ReadonlyArray<string>
   /** Whether the client id changes, whose effect the server cannot count. */
   readonly changesClient?: boolean
   /** The text of the button. */
@@ -50,7 +50,7 @@ const Question = (
   })
   return (
     <div className="dialog-body">
-      {!query.isPending && meanings(query.data?.changesIssuer ?? true).map((text) => <p key={text}>{text}</p>)}
+      {meanings.map((text) => <p key={text}>{text}</p>)}
       <Loaded query={query}>
         {({ lockedOut, mustLink, silentDatacenters: silent }) => (
           <>

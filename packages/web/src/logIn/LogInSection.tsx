@@ -1,11 +1,13 @@
 /** The owner's choices about logging in: a second factor for the staff, and the provider for single sign-on. */
+import * as Issuers from "@rookery/domain/accounts/Issuers"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Entity } from "../api/Api.ts"
 import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
 import { useAdmin } from "../api/Admin.ts"
-import { explainFailure } from "../parts/ExplainFailure.ts"
+import { ask } from "../parts/Ask.tsx"
+import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Switch } from "../parts/Switch.tsx"
@@ -32,22 +34,23 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
     say(words.saved)
   }
   const ending = provider?.required === true ? [texts.requirement.ends] : []
-  const save = (form: FormData, { resume }: Sending<void>): Promise<void> | false => {
+  const save = async (form: FormData, { resume }: Sending<void>): Promise<false | void> => {
     const fields = Object.fromEntries(form)
-    const [issuer, clientId] = [fields["issuer"], fields["clientId"]].map((text) => (text as string).trim())
-    if (provider === null || (issuer === provider.issuer && clientId === provider.clientId)) return send("PUT", fields)
-    const changesClient = clientId !== provider.clientId
-    askAboutLockouts({
-      after: { issuer: issuer! },
-      changesClient,
-      meanings: (changesIssuer) => {
-        if (changesIssuer) return [texts.lockouts.otherIssuer, ...ending]
-        return changesClient ? [texts.lockouts.otherClient, ...ending] : []
-      },
-      yes: words.save,
-      act: () => resume(send("PUT", { ...fields, endsRequirement: provider.required }))
+    if (provider === null) return send("PUT", fields)
+    const issuer = Issuers.ofTyped(fields["issuer"] as string)
+    const changesIssuer = !Issuers.isSame(issuer, provider.issuer)
+    const changesClient = (fields["clientId"] as string).trim() !== provider.clientId
+    const act = (): void => resume(send("PUT", { ...fields, endsRequirement: provider.required }))
+    if (changesIssuer || changesClient) {
+      const meanings = [changesIssuer ? texts.lockouts.otherIssuer : texts.lockouts.otherClient, ...ending]
+      askAboutLockouts({ after: { issuer }, changesClient, meanings, yes: words.save, act })
+      return false
+    }
+    return send("PUT", fields).catch((error: unknown) => {
+      if (codeOf(error) !== "sso_required" || !provider.required) throw error
+      ask({ text: [...ending, texts.lockouts.uncheckedSecret].join(" "), yes: words.save, no: words.cancel }, act)
+      return false as const
     })
-    return false
   }
 
   const fields = [
@@ -67,7 +70,7 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
   const turnOff = (): void =>
     askAboutLockouts({
       after: {},
-      meanings: () => [texts.offMeaning, ...ending],
+      meanings: [texts.offMeaning, ...ending],
       yes: texts.turnOff,
       act: () => void send("DELETE").catch((error: unknown) => say(explainFailure(error, words)))
     })

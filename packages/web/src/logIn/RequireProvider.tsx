@@ -32,7 +32,7 @@ export const RequireProvider = ({ onSaved, provider: { issuer, name, required } 
   const turnOn = (): void =>
     askAboutLockouts({
       after: { issuer, required: true },
-      meanings: () => [texts.meaning, texts.wayBack("rookery accounts allow-passwords")],
+      meanings: [texts.meaning, texts.wayBack("rookery accounts allow-passwords")],
       yes: texts.title,
       act: () => save(true)
     })

@@ -51,6 +51,5 @@ const people = () =>
 export const Lockouts = entity("Lockouts", "Who could not log in after a change of single sign-on", () => ({
   locked_out: about(people(), "They have no password or passkey, and are linked to another issuer"),
   must_link: about(people(), "Their password or passkey would only lead to linking, for which they need an identity"),
-  changes_issuer: about(Flag, "Whether the issuer is another one than now, in any spelling"),
   silent_datacenters: about(list(Text), "These did not answer, so their people are not counted")
 }))

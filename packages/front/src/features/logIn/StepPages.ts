@@ -126,7 +126,8 @@ export const howToLink = ({ requiredSignOn: texts }: Words, provider: string): s
 
 export const username = (server: FrontSettings, words: Words, member: NewMember, refusal: Refusal = {}): Answer => {
   const { hasAgreed = false, intro, isRequired, key, more, problems = {}, provider, username: value } = member
-  const { isNew, linkInstead } = words.steps
+  const { isNew, linkInstead, withoutPassword } = words.steps
+  const advice = isRequired ? howToLink(words, provider) : `${linkInstead(provider)} ${withoutPassword(words.forgot)}`
   const conditions = conditionsOf(server, words.joining)
   const { agreement } = conditions === undefined ? words : words.joining
   const input = { name: "username", label: words.username, hint: words.usernameHint, value, autocomplete: "username" }
@@ -137,7 +138,7 @@ export const username = (server: FrontSettings, words: Words, member: NewMember,
 ${checkbox("agreement", agreement, hasAgreed, true)}
 ${problemLine(problems["agreement"])}
 <button class="first">${words.create}</button></form>
-<p>${words.haveAccount} ${isRequired ? howToLink(words, provider) : linkInstead(provider)}</p>`
+<p>${words.haveAccount} ${advice}</p>`
   })
 }
 

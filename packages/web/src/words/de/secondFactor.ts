@@ -84,6 +84,8 @@ export const secondFactor = {
     nobody: "Niemand würde ausgesperrt.",
     noAnswerFrom: (names: string) =>
       `Keine Antwort von ${names}. Die Leute dort sind nicht mitgezählt, es können also mehr ausgesperrt werden.`,
+    uncheckedSecret:
+      "Der Anbieter konnte das neue Secret nicht bestätigen, und ein falsches würde alle aussperren. Probiere nach dem Speichern eine Anmeldung aus und verlange Single Sign-on dann erneut.",
     otherIssuer:
       "Verknüpfungen mit dem bisherigen Issuer funktionieren dann nicht mehr, und alle müssen ihr Konto neu verknüpfen.",
     otherClient:

@@ -83,6 +83,8 @@ export const secondFactor = {
     nobody: "Nobody would be locked out.",
     noAnswerFrom: (names: string) =>
       `No answer from ${names}. The people there aren’t counted, so more may be locked out.`,
+    uncheckedSecret:
+      "The provider couldn’t confirm the new secret, and a wrong one would lock everybody out. After saving, try a login, and then require single sign-on again.",
     otherIssuer: "Links to the present issuer will stop working, and everybody must link their account again.",
     otherClient:
       "Some providers, such as Microsoft Entra ID, give people another identity for each client. Their links then stop working, which can’t be counted here."

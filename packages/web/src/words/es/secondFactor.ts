@@ -84,6 +84,8 @@ export const secondFactor = {
     nobody: "Nadie se quedaría sin acceso.",
     noAnswerFrom: (names: string) =>
       `Sin respuesta de ${names}. Sus cuentas no se han contado, así que podría haber más personas sin acceso.`,
+    uncheckedSecret:
+      "El proveedor no pudo confirmar el nuevo secreto, y uno incorrecto dejaría a todos sin acceso. Después de guardar, prueba a iniciar sesión y vuelve a exigir el inicio de sesión único.",
     otherIssuer:
       "Los vínculos con el emisor actual dejarán de funcionar, y todos tendrán que vincular su cuenta de nuevo.",
     otherClient:

@@ -76,6 +76,7 @@ export const secondFactor = {
     you: "你也在其中。请先在不要求单点登录时，到设置中设置密码。",
     nobody: "没有人会因此无法登录。",
     noAnswerFrom: (names: string) => `${names} 没有响应。那里的人未被计入，因此可能有更多人无法登录。`,
+    uncheckedSecret: "提供方无法确认新密钥，而错误的密钥会让所有人都无法登录。保存后请先试着登录，再重新要求单点登录。",
     otherIssuer: "与当前颁发者的关联将失效，所有人都需要重新关联账号。",
     otherClient: "有些提供方（如 Microsoft Entra ID）为每个客户端分配不同的身份。此时关联会失效，而这里无法统计。"
   },

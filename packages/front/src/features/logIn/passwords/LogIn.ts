@@ -156,6 +156,8 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     // A page asks for the second factor in a request of its own, which counts for the address.
     if (isPage) yield* Proofs.ofAccount(login, found.id)
     const refusal = refusalBy(yield* Requirement.useOf(deps, found.id), login, found.id)
+    // This log-in goes on, and is logged at its end.
+    if (refusal instanceof SecondFactor.Missing) return yield* Effect.fail(refusal)
     if (refusal !== undefined) return yield* Effect.andThen(refuse("single sign-on is required"), Effect.fail(refusal))
     // Whoever confirms a change has a token, and gets no other.
     if (login.way !== "confirmation") {

@@ -1,8 +1,9 @@
 /** Exchanges an authorization code for tokens, with providers that read the standards differently. */
+import * as Issuers from "@rookery/domain/accounts/Issuers"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
+import { randomBytes } from "node:crypto"
 import type * as Client from "openid-client"
 import * as Discovery from "./Discovery.ts"
-import * as Issuers from "./Issuers.ts"
 import { providerFetch } from "./ProviderFetch.ts"
 
 /**
@@ -86,4 +87,26 @@ export const exchange = async (
     }
   }
   throw firstRefusal
+}
+
+/**
+ * Sends a made-up code, and returns what the provider objects to (RFC 6749, 5.2). Keycloak refuses a secret with 401 and
+ * `unauthorized_client`. With 400, that error is unclear, since Gitea also sends it for an unknown code.
+ */
+export const objectionTo = async (
+  client: typeof Client,
+  server: Client.ServerMetadata,
+  provider: Provider,
+  redirectUri: string
+): Promise<"client" | "code" | "unclear"> => {
+  const madeUp = randomBytes(32).toString("base64url")
+  const grant = { code: madeUp, code_verifier: madeUp, redirect_uri: redirectUri }
+  for (const authentication of authentications(client, server, provider)) {
+    const { error, status }: { readonly error?: unknown; readonly status?: unknown } = await client
+      .genericGrantRequest(configure(client, server, provider, authentication), "authorization_code", grant)
+      .then(() => ({}), (refusal: unknown) => refusal as object)
+    if (error === "invalid_grant") return "code"
+    if (error !== "invalid_client" && status !== 401) return "unclear"
+  }
+  return "client"
 }

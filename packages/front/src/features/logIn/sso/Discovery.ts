@@ -1,7 +1,7 @@
 /** Asks a provider for its addresses. Errors say what the owner can do. */
+import * as Issuers from "@rookery/domain/accounts/Issuers"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type * as Client from "openid-client"
-import * as Issuers from "./Issuers.ts"
 import { providerFetch } from "./ProviderFetch.ts"
 
 /** For each request to the provider. A log-in makes a few, within the time limit of its own request. */

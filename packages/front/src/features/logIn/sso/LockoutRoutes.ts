@@ -1,4 +1,5 @@
 /** Tells the owner whom a change of single sign-on would lock out, in all datacenters. */
+import * as Issuers from "@rookery/domain/accounts/Issuers"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { lockoutNamesMax, type Lockouts } from "@rookery/store/logIn/LogInStore"
 import { Effect, Schema, type Scope } from "effect"
@@ -9,7 +10,6 @@ import * as Input from "../../../http/input/Input.ts"
 import type { Route } from "../../../http/Route.ts"
 import { forRole } from "../../moderation/AdminAccess.ts"
 import * as LogInSchemas from "../LogInSchemas.ts"
-import * as Issuers from "./Issuers.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly oauth: OAuthStore["Service"]
@@ -67,7 +67,6 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Scope.Scope> =>
         return Answer.json({
           locked_out: sumOf(all, "lockedOut"),
           must_link: sumOf(all, "mustLink"),
-          changes_issuer: issuer !== (stored ?? ""),
           silent_datacenters: missing.map(({ error }) => error.datacenter)
         })
       }))

@@ -111,7 +111,7 @@ const isRequired = (deps: Needs): boolean => Requirement.providerOf(deps) !== un
 const addressTaken = (deps: Needs, words: Finish.Visit["words"], email: string, provider: string): string =>
   isRequired(deps)
     ? `${words.steps.addressRefused(email, words.taken)} ${StepPages.howToLink(words, provider)}`
-    : words.steps.addressTaken(email, provider)
+    : `${words.steps.addressTaken(email, provider)} ${words.steps.withoutPassword(words.forgot)}`
 
 type Take = (visit: Finish.Visit, step: Steps.Step<"username">, provider: Provider) => Finish.Answering
 

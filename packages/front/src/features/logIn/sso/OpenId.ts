@@ -34,6 +34,11 @@ export interface Person {
 export interface OpenId {
   /** Asks the provider for its addresses, and returns its issuer as it writes that. */
   readonly discover: (provider: Provider) => Effect.Effect<string, string>
+  /**
+   * Fails if the provider clearly refuses the client id or secret. Returns whether the provider is known to accept them.
+   * It is not if the provider looks at the code first, and so would not refuse a wrong secret either.
+   */
+  readonly checkClient: (provider: Provider) => Effect.Effect<boolean, string>
   readonly addressFor: (provider: Provider, attempt: Attempt) => Effect.Effect<string, string>
   /** Exchanges the code in the query with which the person came back. */
   readonly identify: (provider: Provider, attempt: Attempt, rawQuery: string) => Effect.Effect<Person, string>
@@ -79,10 +84,14 @@ export const askingAgain = ({ issuer }: Pick<Provider, "issuer">): Readonly<Reco
     ? { prompt: "select_account" }
     : { prompt: "login", max_age: String(freshSeconds) }
 
+const clientRefused = "The provider refuses this client id or secret. Check both, and the redirect URI at the provider"
+
 const refuse = () => Effect.fail(noOtherSite)
 
 export const make = (settings: { readonly publicUrl: string; readonly outgoing?: OutgoingSettings }): OpenId => {
-  if (settings.outgoing?.standIn !== undefined) return { discover: refuse, addressFor: refuse, identify: refuse }
+  if (settings.outgoing?.standIn !== undefined) {
+    return { discover: refuse, checkClient: refuse, addressFor: refuse, identify: refuse }
+  }
   const redirectUri = redirectUriOf(settings)
   let known: { provider: Provider; until: number; server: Client.ServerMetadata } | undefined
   const serverOf = async (client: typeof Client, provider: Provider, now: number) => {
@@ -101,6 +110,14 @@ export const make = (settings: { readonly publicUrl: string; readonly outgoing?:
             : `No OpenID provider answers at ${provider.issuer} (${reasonOf(error)}). ` +
               "Check the issuer, and that this server can reach it"
       ),
+    checkClient: Effect.fnUntraced(function*(provider) {
+      const server = yield* call((client) => Discovery.discover(client, provider))
+      const objectionTo = (clientSecret: string) =>
+        call((client) => CodeExchange.objectionTo(client, server, { ...provider, clientSecret }, redirectUri))
+      const objection = yield* objectionTo(provider.clientSecret)
+      if (objection === "client") return yield* Effect.fail(clientRefused)
+      return objection === "code" && (yield* objectionTo(Secrets.mint())) === "client"
+    }),
     addressFor: (provider, { isFresh, nonce, state, verifier }) =>
       call(async (client, now) =>
         client.buildAuthorizationUrl(CodeExchange.configure(client, await serverOf(client, provider, now), provider), {

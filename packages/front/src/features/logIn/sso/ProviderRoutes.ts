@@ -1,4 +1,5 @@
 /** Lets the owner choose the provider for single sign-on. No answer contains the client secret. */
+import * as Issuers from "@rookery/domain/accounts/Issuers"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
@@ -11,7 +12,6 @@ import * as Input from "../../../http/input/Input.ts"
 import type { Route } from "../../../http/Route.ts"
 import { forRole } from "../../moderation/AdminAccess.ts"
 import * as LogInSchemas from "../LogInSchemas.ts"
-import * as Issuers from "./Issuers.ts"
 import * as OpenId from "./OpenId.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
@@ -73,13 +73,17 @@ const problemOf = (
 }
 
 const wouldEnd = withCode(
-  invalid("Single sign-on is required, and another issuer or client would end that: send ends_requirement=true"),
+  invalid(
+    "Single sign-on is required. Another issuer or client, or a secret that the provider cannot confirm, " +
+      "would end that: send ends_requirement=true"
+  ),
   "sso_required"
 )
 
 const save = (deps: Needs): Route =>
   forRole("owner")(deps, "PUT", "sso", "admin:write", {
-    summary: "Turn single sign-on on, or change its OpenID provider. The provider must answer",
+    summary:
+      "Turn single sign-on on, or change its OpenID provider. The provider must answer, and not refuse the secret",
     input: decode,
     fields: {
       name: `What the log-in page calls it, at most ${nameMax} characters`,
@@ -87,7 +91,8 @@ const save = (deps: Needs): Route =>
       client_id: "The id of this server there",
       client_secret: "The secret of this server there. It can be left out while `issuer` and `client_id` stay the same",
       admits_everybody: "Whether its people get an account whatever the sign-up mode is. Blocks still apply",
-      ends_requirement: "Another `issuer` or `client_id` allows passwords again. If they are off, send true to agree"
+      ends_requirement:
+        "Another `issuer` or `client_id`, or a secret that the provider cannot confirm, allows passwords again. If they are off, send true to agree"
     },
     answer: LogInSchemas.SingleSignOn
   }, (request, me) =>
@@ -111,8 +116,15 @@ const save = (deps: Needs): Route =>
         (reason) => invalid(reason)
       )
       const isOther = before?.issuer !== exact || before.clientId !== clientId
-      if (before?.isRequired === true && isOther && input.ends_requirement !== true) return yield* Effect.fail(wouldEnd)
-      yield* deps.oauth.setProvider({ ...provider, issuer: exact }, { by: me.id, reason: "" })
+      const after = { ...provider, issuer: exact, isRequired: false }
+      const isSecretSafe = (!isOther && before.clientSecret === provider.clientSecret) ||
+        (yield* Effect.mapError(deps.openId.checkClient(after), (reason) => invalid(reason)))
+      const audit = { by: me.id, reason: "" }
+      if (before?.isRequired === true && (isOther || !isSecretSafe)) {
+        if (input.ends_requirement !== true) return yield* Effect.fail(wouldEnd)
+        yield* deps.oauth.allowPasswords(audit)
+      }
+      yield* deps.oauth.setProvider(after, audit)
       return yield* shown(deps)
     }))
 
@@ -126,7 +138,7 @@ const setRequired = (deps: Needs): Route =>
     fields: { required: "Whether log-in and sign-up by password are turned off" },
     answer: LogInSchemas.SingleSignOn,
     errors: {
-      422: "There is no provider, it does not answer, or my own account is not linked to it",
+      422: "There is no provider, it does not answer or refuses the secret, or my own account is not linked to it",
       503: "The server's upgrade is not finished"
     }
   }, (request, me) =>
@@ -141,7 +153,10 @@ const setRequired = (deps: Needs): Route =>
       if (!(yield* deps.oauth.isLinked(me.id))) {
         return yield* Effect.fail(notLinked)
       }
-      yield* Effect.mapError(deps.openId.discover(provider), (reason) => invalid(reason))
+      yield* Effect.mapError(
+        Effect.andThen(deps.openId.discover(provider), deps.openId.checkClient(provider)),
+        (reason) => invalid(reason)
+      )
       yield* deps.oauth.requireProvider(provider.issuer, audit)
       return yield* shown(deps)
     }))

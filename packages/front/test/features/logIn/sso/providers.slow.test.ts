@@ -1,10 +1,10 @@
 /** Tests single sign-on against models of the providers that people use, on a server without mail. */
 import { assert, it } from "@effect/vitest"
+import * as Issuers from "@rookery/domain/accounts/Issuers"
 import * as Logs from "@rookery/observe/Logs"
 import { models, startModel } from "@rookery/testkit/servers/ProviderModels"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import * as Issuers from "../../../../src/features/logIn/sso/Issuers.ts"
 import * as OpenId from "../../../../src/features/logIn/sso/OpenId.ts"
 import * as Profiles from "../../../../src/features/logIn/sso/Profiles.ts"
 import { type Client, withFront } from "../../../fixtures/FrontFixture.ts"
@@ -25,7 +25,9 @@ const setUp = Effect.fnUntraced(function*(client: Client, model: Parameters<type
   const owner = yield* makeOwner(client, yield* SqlClient.SqlClient)
   const configure = (change = {}) => owner.as("PUT", "/api/x/admin/sso", { ...provider.settings, ...change })
   assert.strictEqual((yield* configure()).body.provider.issuer, provider.issuer)
-  return { provider, configure }
+  const require = (required = true) => owner.as("PATCH", "/api/x/admin/sso", { required })
+  const link = fromSettings(client, provider, owner.token, "link", "olga")
+  return { provider, configure, link, require }
 })
 
 const join = Effect.fnUntraced(function*(client: Client, provider: Parameters<typeof signOn>[1]) {
@@ -109,7 +111,8 @@ it.live("says what to do next after each refusal", () =>
           assert.include(page.text, advice)
           assert.include(page.text, 'href="/log-in/sso?to=%2Fhome"')
         }
-        assert.include((yield* signOn(client, provider, "olga")).arrived.text, "Log in to that account")
+        const taken = (yield* signOn(client, provider, "olga")).arrived.text
+        assert.match(taken, /Log in to that account[^<]*no password[^<]*Forgot your password/)
 
         const { token } = yield* join(client, provider)
         assert.include((yield* fromSettings(client, provider, token, "confirm", "zoe")).text, "Log out at Keycloak")
@@ -133,11 +136,42 @@ it.live("says what to do next after each refusal", () =>
           yield* configure()
           assert.strictEqual(yield* (yield* signOn(client, provider, "zoe")).who, "zoe", method)
         }
-        yield* configure({ client_secret: "expired" })
+        provider.model.secret = "the old one has expired"
         assert.strictEqual((yield* signOn(client, provider, "zoe")).arrived.status, 502)
         assert.include(JSON.stringify(logged(Logs.names.logInFailed)), "enter the secret again")
       })), { settings })
   ))
+
+it.live("a secret that the provider refuses is neither saved nor required", () =>
+  withFront((client) =>
+    Effect.scoped(Effect.gen(function*() {
+      const { configure, link, provider, require } = yield* setUp(client, models.keycloak)
+      yield* Effect.andThen(link, require())
+      for (const { clientRefusal } of [models.keycloak, models.authentik, { clientRefusal: undefined }]) {
+        Object.assign(provider.model, { clientRefusal })
+        for (const change of [{ client_secret: "mistyped" }, { client_id: "mistyped", ends_requirement: true }]) {
+          const { body, status } = yield* configure(change)
+          assert.deepStrictEqual([status, /refuses this client id or secret/.test(body.error)], [422, true])
+        }
+      }
+      assert.strictEqual(yield* (yield* signOn(client, provider, "olga")).who, "olga")
+
+      provider.model.secret = "the next one"
+      assert.isTrue((yield* configure({ client_secret: "the next one" })).body.provider.required)
+      provider.model.secret = "it has expired"
+      assert.isFalse((yield* require(false)).body.provider.required)
+      assert.include((yield* require()).body.error, "refuses this client id or secret")
+    })), { settings }))
+
+it.live("a new secret that cannot be checked ends the requirement, if the owner agrees", () =>
+  withFront((client) =>
+    Effect.scoped(Effect.gen(function*() {
+      const { configure, link, require } = yield* setUp(client, models.entra)
+      yield* Effect.andThen(link, require())
+      assert.isTrue((yield* configure({ name: "Work" })).body.provider.required)
+      assert.include((yield* configure({ client_secret: "mistyped" })).body.error, "ends_requirement")
+      assert.isFalse((yield* configure({ client_secret: "mistyped", ends_requirement: true })).body.provider.required)
+    })), { settings }))
 
 it("reads issuers and claims", () => {
   const google = "https://accounts.google.com"

@@ -1,6 +1,7 @@
 /** Tests what is left of passwords while single sign-on is required, and what the owner is told before. */
 import { assert, it } from "@effect/vitest"
 import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
+import * as Logs from "@rookery/observe/Logs"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { Page } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
@@ -17,6 +18,7 @@ import {
 import { startProvider } from "../../../fixtures/OpenIdProvider.ts"
 import { mailTo, makeApply, makeOwner, verify } from "../../../fixtures/SignUps.ts"
 import { smtpSink } from "../../../fixtures/SmtpSink.ts"
+import { withLog } from "../../../fixtures/WithLog.ts"
 import { addApp, addPasskey, fromSettings, makeVisitor, own, password, signOn } from "../LogIns.ts"
 
 /** Nothing connects to this address. */
@@ -119,6 +121,16 @@ it.live("a password or a passkey leads only to linking, after the second factor"
     assert.include((yield* again.send(again.arrived, { otp: codes[1]! })).text, "@ann")
   })))
 
+it.live("a password that leads to linking is not logged as a failure", () =>
+  withLog((logged) =>
+    withSchool(Effect.fnUntraced(function*({ byPassword, lia, require }) {
+      yield* require()
+      assert.include((yield* byPassword("ann")).arrived.text, "Link School")
+      yield* byPassword("lia")
+      assert.deepStrictEqual(logged(Logs.names.logInFailed).map(({ annotations }) => annotations["account"]), [lia.id])
+    }))
+  ))
+
 it.live("people stay logged in, and confirm changes at the provider", () =>
   withSchool(Effect.fnUntraced(function*({ ann, client, lia, provider, require }) {
     const leaver = yield* client.signUp("leaver")
@@ -219,10 +231,6 @@ it.live("the owner learns who would be locked out, and cannot lock herself out",
     assert.deepStrictEqual(yield* lockouts(`issuer=${provider.issuer}`), [[], []])
     assert.deepStrictEqual(yield* lockouts(`issuer=${second.issuer}`), [[], ["zoe"]])
     assert.deepStrictEqual(yield* lockouts(""), [[], ["zoe"]])
-
-    const changes = (issuer: string) =>
-      Effect.map(olga.as("GET", `${sso}/lockouts?issuer=${issuer}`), ({ body }) => body.changes_issuer)
-    assert.deepStrictEqual([yield* changes(`${provider.issuer}/`), yield* changes(second.issuer)], [false, true])
 
     const isRequired = (reply: Reply): boolean => reply.body.provider.required
     const turnOn = olga.as("PATCH", sso, { required: true })

@@ -1,6 +1,7 @@
 /** Tests single sign-on against a real provider, and log-ins that arrive in another datacenter than their account's. */
 import { assert, it } from "@effect/vitest"
 import * as Logs from "@rookery/observe/Logs"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -63,8 +64,14 @@ it.live("makes and links accounts by issuer and subject, and keeps the client se
           "No OpenID provider answers"
         )
         assert.include((yield* configure({ issuer: "ftp://id.example" })).body.error, "https")
+        assert.include((yield* configure({ client_secret: "a wrong one" })).body.error, "refuses this client")
         assert.notInclude((yield* makeVisitor(client)).page.text, "School")
-        yield* configure({ client_secret: "a wrong one" })
+        // As if the secret had expired since it was saved.
+        const expired = { name: "School", issuer: provider.issuer, clientId: "rookery", clientSecret: "a wrong one" }
+        yield* OAuthStore.use((oauth) =>
+          oauth.setProvider({ ...expired, admitsEverybody: false }, { by: null, reason: "" })
+        )
+        yield* staff("GET", "/api/x/admin/sso")
         assert.include((yield* makeVisitor(client)).page.text, "Log in with School")
         assert.strictEqual((yield* signOn(client, provider, "zoe")).arrived.status, 502)
         const failures = JSON.stringify(logged(Logs.names.logInFailed))

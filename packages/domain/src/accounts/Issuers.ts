@@ -1,4 +1,4 @@
-/** The forms in which people and providers write an issuer. */
+/** The forms in which people and providers write the issuer of single sign-on. */
 
 export const discoveryPath = "/.well-known/openid-configuration"
 
