@@ -55,7 +55,9 @@ const refusedPage = (settings: FrontSettings, words: Words, error: ApiError): An
     : [error === Joining.refusals.NeedsInvitation ? texts.byInvitation : texts.badInvitation, texts.askForInvitation]
   // People open the link of their invitation again to get back in.
   const logIn = html`<p>${words.haveAccount} <a href="${AccountPages.logInPath}">${words.logIn}</a></p>`
-  const body = html`<p>${hint}</p>${logIn}<p><a href="/">${words.backTo(settings.title)}</a></p>`
+  const needsNoLink = error === Joining.refusals.BadInvitation && Joining.modeOf(settings) !== "invitation"
+  const wayIn = needsNoLink ? html`${words.newHere} <a href="${AccountPages.signUpPath}">${words.signUp}</a>` : hint
+  const body = html`<p>${wayIn}</p>${logIn}<p><a href="/">${words.backTo(settings.title)}</a></p>`
   return notice({ settings, words }, title, body, { status: 403 })
 }
 
