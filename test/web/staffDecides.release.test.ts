@@ -44,6 +44,22 @@ it("a batch spares the invited, its appeal clears the bell, and its undo keeps b
   await Promise.all([close(), ada.close()])
 })
 
+it("an undo that skipped somebody is not offered again, and a deleted private post says why it has no text", async () => {
+  await runSql(site(), (sql) => sql`UPDATE account_batch_progress SET changed = 0`)
+  const { close, page } = await visitAs(site(), "lena", "/admin/batches")
+  await sees(page, "1 skipped")
+  assert.strictEqual(await page.getByRole("button", { name: "Undo" }).count(), 0)
+
+  const { id } = await callAs(site(), "sam", "POST", "statuses", { status: "Rude", visibility: "private" })
+  await runSql(site(), (sql) => sql`
+    INSERT INTO sanctions (account, kind, actor, posts)
+    VALUES (${idOf("sam")}, 'delete_statuses', ${idOf("ada")}, ARRAY[${id}::bigint])`)
+  await callAs(site(), "sam", "DELETE", `statuses/${id}`)
+  await page.goto(`/admin/people/${idOf("sam")}`)
+  await sees(page, "kept only for public and unlisted posts")
+  await close()
+})
+
 it("a founder is warned that her join link ends with her role, and the new owner is told", async () => {
   const json = { username: "choir", display_name: "Choir", visibility: "public", joining: "open" }
   const { id } = await callAs(site(), "marta", "POST", "../x/groups", json)

@@ -39,7 +39,7 @@ const newest = { before: undefined, after: undefined, limit: 100 }
 const decode = Input.decoder(Schema.Struct({ language: Schema.optionalKey(Schema.String) }))
 
 const doc = {
-  summary: `What waits for the staff. Held posts, applications and appeals are counted up to ${newest.limit}`,
+  summary: `What waits for my decision. Held posts, applications and appeals are counted up to ${newest.limit}`,
   input: decode,
   fields: { language: "The language of the texts of problems, such as `de`. Default: English" },
   answer: OperationsSchemas.Overview
@@ -75,12 +75,13 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
     return moderating(deps, "GET", "overview", "admin:read", doc, (request, me, role) =>
       Effect.gen(function*() {
         const words = wordsIn((yield* decode(request.fields)).language)
+        const decider = { by: me.id, role }
         const currentHold = yield* hold.current
         return Answer.json({
-          reports: yield* moderation.openReportCount(me.id),
-          held_posts: (yield* deps.heldQueue.page(newest)).length,
+          reports: yield* moderation.openReportCount(me.id, role),
+          held_posts: (yield* deps.heldQueue.page(newest, decider)).length,
           applications: (yield* search.find({ status: "pending" }, newest)).length,
-          appeals: (yield* sanctions.appealed("pending", newest)).length,
+          appeals: (yield* sanctions.appealed("pending", newest, decider)).length,
           ...(currentHold && { sign_up_hold: holdOf(currentHold) }),
           ...(Roles.isAtLeast(role, "admin") &&
             {

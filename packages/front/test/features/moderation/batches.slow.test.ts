@@ -162,6 +162,52 @@ it.live("each action of a batch keeps its own person, time and reason, and an ac
     })
   ))
 
+it.live("a selection of all matches has nobody of the staff", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const olga = yield* Staff.member(client, sql, "olga", "owner")
+      for (const role of ["moderator", "admin"] as const) yield* Staff.member(client, sql, `new_${role}`, role)
+      const { id } = yield* client.signUp("one")
+      assert.deepInclude(yield* olga.get(`${admin}/accounts/selection`), { account_ids: [id], spared_ids: [] })
+    })
+  ))
+
+it.live("a batch offers only actions that reach somebody, and an idle repeat keeps its record", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const { batches } = yield* SanctionStore
+      const [mona, peer] = yield* Effect.forEach(["mona", "peer"], (one) => Staff.member(client, sql, one, "moderator"))
+      const adam = yield* Staff.member(client, sql, "adam", "admin")
+      const [one, two] = yield* Effect.forEach(["one", "two"], client.signUp)
+      const run = Effect.fnUntraced(function*(by, path, json = {}) {
+        const { id } = yield* client.ok("POST", `${admin}/${path}`, { token: by.token, json })
+        yield* Effect.repeat(batches.processSlice(2), { until: (changed) => changed === undefined })
+        return yield* by.get(`${admin}/batches/${id}`)
+      })
+      const offered = Effect.forEach(
+        [mona, adam],
+        (reader) => Effect.map(reader.get(`${admin}/batches`), ([latest]) => latest.next_actions)
+      )
+      const { id } = yield* run(adam, "batches", { action: "suspend", account_ids: idsOf([one, two, peer]) })
+      yield* client.ok("DELETE", `/api/v1/admin/accounts/${two.id}`, adam)
+      const undo = (by, reason = "") => run(by, `batches/${id}/undo`, { reason })
+      const partly = yield* undo(mona, "A class")
+      assert.deepStrictEqual(yield* undo(mona), partly)
+      assert.deepStrictEqual(yield* offered, [[], ["undo"]])
+      const undone = yield* undo(adam, "And its teacher")
+      assert.deepInclude(undone, { changed: 2, action_reason: "And its teacher", next_actions: [] })
+      assert.deepStrictEqual(yield* undo(adam), undone)
+      assert.lengthOf((yield* adam.get(`${admin}/log`)).filter(({ action }) => action === "undo_batch"), 2)
+
+      yield* run(adam, "batches", { action: "suspend", account_ids: [one.id] })
+      assert.deepStrictEqual(yield* offered, [["undo"], ["undo", "delete"]])
+      yield* adam.act(one, "unsuspend")
+      assert.deepStrictEqual(yield* offered, [[], []])
+    })
+  ))
+
 it.live("a sanction resolves all reports about its account only on request", () =>
   withFront((client) =>
     Effect.gen(function*() {

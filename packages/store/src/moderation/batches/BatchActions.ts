@@ -4,11 +4,12 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import type * as Batches from "@rookery/domain/moderation/Batches"
 import { vouchingDays } from "@rookery/domain/signUp/SignUp"
 import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "../../db/Lookups.ts"
-import { int8s, type Sql, texts } from "../../db/Statement.ts"
+import { int8s, type Sql } from "../../db/Statement.ts"
 import { isPerson } from "../../groups/GroupSql.ts"
 import { resolveAllAbout, setResolved } from "../reports/ReportRows.ts"
+import { isInReach, type StaffMember } from "../RoleSql.ts"
 
 export interface Slice {
   readonly batch: bigint
@@ -95,16 +96,36 @@ const actions: Readonly<Record<Batches.Action, Action>> = {
   vouch
 }
 
+/** Condition: `who` is a known person, whose role is in reach. */
+const isAllowed = (
+  sql: SqlClient.SqlClient,
+  action: Batches.Action,
+  member: StaffMember
+): Statement.Fragment => sql`${sql.literal(`${hasRow("accounts", "id = who AND NOT gone")} AND ${isPerson("who")}`)}
+    AND ${isInReach(sql, "who", member, action === "undo" ? Roles.mayLift : Roles.maySanction)}`
+
+/** Whether the batch still suspends somebody whom the member's action would reach. */
+export const wouldChange = (
+  sql: SqlClient.SqlClient,
+  batch: bigint,
+  action: Batches.LaterAction,
+  member: StaffMember
+): Sql<boolean> =>
+  Effect.map(
+    sql`
+      SELECT FROM (
+        SELECT who FROM account_batches b, unnest(b.accounts) who WHERE b.id = ${batch} AND EXISTS (
+          SELECT FROM sanctions s
+          WHERE account = who AND batch = b.id AND lifted_at IS NULL AND NOT ${sql.literal(isBeingDeleted)} OFFSET 0)
+        OFFSET 0
+      ) suspended WHERE ${isAllowed(sql, action, member)} LIMIT 1`,
+    (rows) => rows.length > 0
+  )
+
 /** Skips unknown accounts, groups, and roles that are out of reach. Returns the accounts that changed. */
 export const apply = (sql: SqlClient.SqlClient, slice: Slice): Sql<ReadonlyArray<AccountId>> =>
   Effect.gen(function*() {
-    const may = slice.action === "undo" ? Roles.mayLift : Roles.maySanction
-    const roles = Roles.all.filter((target) => may(slice.role, target))
     const allowed = yield* sql<Changed>`
-      SELECT who AS account FROM unnest(${int8s(slice.accounts)}) who
-      WHERE who <> ${slice.by} AND ${
-        sql.literal(`${hasRow("accounts", "id = who AND NOT gone")} AND ${isPerson("who")}`)
-      }
-        AND coalesce((SELECT role FROM account_roles WHERE account = who), 'none') = ANY(${texts(roles)})`
+      SELECT who AS account FROM unnest(${int8s(slice.accounts)}) who WHERE ${isAllowed(sql, slice.action, slice)}`
     return idsOf(yield* actions[slice.action](sql, { ...slice, accounts: idsOf(allowed) }))
   })

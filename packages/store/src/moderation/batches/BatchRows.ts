@@ -2,7 +2,6 @@
  * Batches of all datacenters. The datacenter that made a batch carries out all its actions, so an undo cannot overtake
  * the suspension. A new action gets a new `revision`, and begins again at the first account.
  */
-import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Batches from "@rookery/domain/moderation/Batches"
@@ -11,6 +10,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../../db/Statement.ts"
 import * as ModerationLog from "../ModerationLog.ts"
+import type { StaffMember } from "../RoleSql.ts"
 import * as BatchActions from "./BatchActions.ts"
 
 export interface Batch {
@@ -40,9 +40,7 @@ export interface RejectedApplicant {
 
 type Progress = Pick<Batch, "changed" | "processed"> & { readonly revision: bigint }
 
-interface Decider extends ModerationLog.AuditInfo {
-  readonly role: Role
-}
+type Decider = ModerationLog.AuditInfo & StaffMember
 
 /** Keeps the row within the size limit of replication. The log has the whole reason. */
 const reasonCodePointsMax = 1_000
@@ -111,6 +109,17 @@ export const make = (sql: SqlClient.SqlClient) => {
       const isWanted = account === undefined ? sql`true` : sql`${account}::bigint = ANY(b.accounts)`
       return Effect.map(select(sql`${isWanted} AND ${pageBy(sql, "b.id", query)}`), (rows) => newestFirst(query, rows))
     },
+    /** The actions with which the member could change some account of the batch. */
+    nextActions: (batch: Batch, member: StaffMember): Sql<ReadonlyArray<Batches.LaterAction>> => {
+      const isFinished = batch.processed === batch.size
+      return Effect.filter(
+        Batches.laterActions.filter((next) => Batches.mayFollow(next, batch.action, isFinished)),
+        (next) =>
+          isFinished && (next !== batch.action || batch.changed < batch.size)
+            ? BatchActions.wouldChange(sql, batch.id, next, member)
+            : Effect.succeed(next !== batch.action)
+      )
+    },
     /** Newest first. */
     rejected: (batch: bigint, query: CursorQuery): Sql<ReadonlyArray<RejectedApplicant>> =>
       Effect.map(
@@ -129,7 +138,10 @@ export const make = (sql: SqlClient.SqlClient) => {
           RETURNING id`,
         ([made]) => logAction(made!.id, action, accounts.length, decider)
       )),
-    /** Returns undefined for an unknown batch, and `Conflict` if the action cannot follow the current one. */
+    /**
+     * Returns undefined for an unknown batch, and `Conflict` if the action cannot follow the current one. A repeat that
+     * would change no account leaves the batch and the log as they are.
+     */
     setAction: (id: bigint, action: Batches.LaterAction, decider: Decider): Sql<Batch | "Conflict" | undefined> =>
       sql.withTransaction(Effect.gen(function*() {
         // Before the row, in the order in which replication takes its locks.
@@ -137,6 +149,7 @@ export const make = (sql: SqlClient.SqlClient) => {
         const [batch] = yield* select(sql`b.id = ${id} FOR UPDATE OF b`)
         if (batch === undefined) return undefined
         if (!Batches.mayFollow(action, batch.action, batch.processed === batch.size)) return "Conflict" as const
+        if (action === batch.action && !(yield* BatchActions.wouldChange(sql, id, action, decider))) return batch
         yield* sql`
           UPDATE account_batches SET revision = DEFAULT, action = ${action}, actor = ${decider.by}, role = ${decider.role}
           WHERE id = ${id}`

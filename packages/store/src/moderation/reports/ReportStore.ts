@@ -2,6 +2,7 @@
  * Reports and their kept content. Every datacenter has all of them. These functions are a part of `ModerationStore`.
  * The caller checks who may read and act. A trigger notifies the staff (`0061_reports`).
  */
+import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as Reports from "@rookery/domain/moderation/Reports"
@@ -13,6 +14,7 @@ import * as GroupReports from "../../groups/GroupReports.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
+import { isInReach } from "../RoleSql.ts"
 import * as EvidenceRows from "./EvidenceRows.ts"
 import { isAmongAccountsOf, reportsWhere, setResolved } from "./ReportRows.ts"
 import type { Classification, Evidence, NewReport, Note, Report, ReportFilter } from "./ReportTypes.ts"
@@ -107,8 +109,8 @@ export const make = (sql: SqlClient.SqlClient) => {
       ),
     reportsByIds: (ids: ReadonlyArray<bigint>): Stored<ReadonlyArray<Report>> =>
       operation("ReportStore.reportsByIds", byIds(ids)),
-    /** Counts the open reports that are not about the reader, up to 10,000. */
-    openReportCount: (reader: AccountId): Stored<number> =>
+    /** Counts the open reports that are not about the reader, up to 10,000. With a role, only those that it may resolve. */
+    openReportCount: (reader: AccountId, role?: Roles.Role): Stored<number> =>
       operation(
         "ReportStore.openReportCount",
         Effect.map(
@@ -116,7 +118,8 @@ export const make = (sql: SqlClient.SqlClient) => {
             SELECT count(*)::int AS count
             FROM (SELECT FROM reports r WHERE ${
               matches({ reader, resolved: false, reporter: undefined, target: undefined })
-            } LIMIT ${countedMax}) r`,
+            } AND ${role === undefined ? sql`true` : isInReach(sql, "r.target", { by: reader, role }, Roles.mayActOn)}
+            LIMIT ${countedMax}) r`,
           ([row]) => row!.count
         )
       ),

@@ -10,20 +10,27 @@ import { evidenceDays } from "../reports/EvidenceSweep.ts"
 /** Keeps the row within the size limit of replication. */
 const codePointsMax = 20_000
 
+/** Has all texts that keyword rules read (`WrittenTexts`), since any of them can be the reason for the deletion. */
+const textOf = (post: Post): string =>
+  [
+    post.spoiler,
+    PostText.shownOf(post),
+    post.poll?.options.map((option) => `• ${option}`).join("\n"),
+    ...post.media.flatMap(({ description, file }) => [file?.name, description])
+  ].filter(Boolean).join("\n\n")
+
 /**
  * Call it after the deletion has recorded its sanction (`post_moderated`). It keeps only what the whole staff could read
  * before, which is an open post. Any other post is shown only by its report, as it was reported.
  */
-export const keep = (sql: SqlClient.SqlClient, post: Post): Sql<void> => {
-  const text = [post.spoiler, PostText.shownOf(post)].filter(Boolean).join("\n\n")
-  return Effect.asVoid(sql`
+export const keep = (sql: SqlClient.SqlClient, post: Post): Sql<void> =>
+  Effect.asVoid(sql`
     INSERT INTO sanction_posts (sanction, text, media_count)
-    SELECT s.id, left(${storable(text)}, ${codePointsMax}::int), ${post.media.length}::int
+    SELECT s.id, left(${storable(textOf(post))}, ${codePointsMax}::int), ${post.media.length}::int
     FROM post_by_id(${post.id}) p, LATERAL (
       SELECT * FROM sanctions WHERE account = p.author AND kind = 'delete_statuses' AND posts = ARRAY[p.id]
       ORDER BY id DESC LIMIT 1) s
     WHERE ${sql.literal(isOpen("p"))} ON CONFLICT DO NOTHING`)
-}
 
 /** Erases at most `rows` texts that are as old as expired evidence, unless their appeal waits. Returns how many. */
 export const sweep = (sql: SqlClient.SqlClient, rows: number): Sql<number> =>

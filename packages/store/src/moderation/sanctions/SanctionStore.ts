@@ -2,6 +2,7 @@
  * Sanctions and appeals, for accounts of any datacenter. Triggers apply a sanction in each datacenter that it reaches
  * (0062_sanctions.ts), and leave an outbox row that informs the fronts. Every action is logged in its transaction.
  */
+import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { AppealState, Restriction } from "@rookery/domain/moderation/Sanctions"
 import * as Sanctions from "@rookery/domain/moderation/Sanctions"
@@ -16,11 +17,14 @@ import * as NewcomerReviews from "../../signUp/NewcomerReviews.ts"
 import * as BatchRows from "../batches/BatchRows.ts"
 import type { AppAudit, AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
+import { isInReach, type StaffMember } from "../RoleSql.ts"
 import * as Backgrounds from "./Backgrounds.ts"
 import type { Grounds, NewSanction } from "./SanctionWrites.ts"
 import * as SanctionWrites from "./SanctionWrites.ts"
 
 export type { Batch } from "../batches/BatchRows.ts"
+
+export type { StaffMember }
 
 export type { Background } from "./Backgrounds.ts"
 
@@ -178,11 +182,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       kinds: ReadonlyArray<Sanctions.RecordedKind> = Sanctions.recordedKinds
     ): Stored<ReadonlyArray<Sanction>> =>
       page("ofAccount", sql`s.account = ${account} AND s.kind = ANY(${texts(kinds)})`, query),
-    /** The sanctions of known accounts whose appeal has this state, newest first. The badge counts these too. */
-    appealed: (state: AppealState, query: CursorQuery): Stored<ReadonlyArray<Sanction>> =>
+    /** The sanctions of known accounts whose appeal has this state, newest first. With `decider`, only those that they may decide. */
+    appealed: (state: AppealState, query: CursorQuery, decider?: StaffMember): Stored<ReadonlyArray<Sanction>> =>
       page(
         "appealed",
-        sql`p.state IN ('pending', ${state}) AND ${sql.literal(appealState)} = ${state} AND ${sql.literal(hasAccount)}`,
+        sql`p.state IN ('pending', ${state}) AND ${sql.literal(appealState)} = ${state} AND ${sql.literal(hasAccount)}
+          AND ${decider === undefined ? sql`true` : isInReach(sql, "s.account", decider, Roles.mayLift)}`,
         query
       ),
     /** An approval lifts the sanction. Returns false if no appeal is pending. */

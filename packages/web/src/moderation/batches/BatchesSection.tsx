@@ -1,6 +1,6 @@
 /** The staff's batches, with their progress. A suspension can be undone, or followed by deletion. */
 import "../../styles/batches.css"
-import { type LaterAction, mayFollow } from "@rookery/domain/moderation/Batches"
+import type { LaterAction } from "@rookery/domain/moderation/Batches"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect } from "react"
 import { Paged } from "../../admin/Table.tsx"
@@ -8,10 +8,8 @@ import { useAdmin } from "../../api/Admin.ts"
 import { everything } from "../../api/Changes.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { markStale } from "../../api/Staleness.ts"
-import { isAdmin } from "../../auth/Roles.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
 import { Empty } from "../../parts/States.tsx"
-import { useOwnAccount } from "../../settings/useOwnAccount.ts"
 import { HoldNotice } from "../../signUp/Hold.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
@@ -19,18 +17,19 @@ import { useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
 import { moderationOf } from "../Texts.ts"
 import { BatchEntry } from "./BatchEntry.tsx"
-import { type Batch, batchesQuery, isRunning, skippedBy } from "./Queries.ts"
+import { type Batch, batchesQuery, isRunning } from "./Queries.ts"
 import { Rejected } from "./Rejected.tsx"
 
 const pollMillis = 1_000
 
 const Row = ({ batch }: { readonly batch: Batch }): ReactNode => {
   const texts = useTexts("admin", admin).batches
-  const mayDelete = isAdmin(useOwnAccount().data)
   const { action, changed, id, processed, size } = batch
+  // A front of the previous release sends no `nextActions`.
+  const offered = batch.nextActions as ReadonlyArray<LaterAction> | undefined ?? (action === "suspend" ? ["undo"] : [])
   const isFinished = !isRunning(batch)
   const button = (next: LaterAction): ReactNode =>
-    mayFollow(next, action, isFinished) && (next !== action || skippedBy(batch) > 0) && (
+    offered.includes(next) && (
       <ActionButton
         action={{
           title: texts[next],
@@ -56,7 +55,7 @@ const Row = ({ batch }: { readonly batch: Batch }): ReactNode => {
         </button>
       )}
       {button("undo")}
-      {mayDelete && button("delete")}
+      {button("delete")}
     </BatchEntry>
   )
 }

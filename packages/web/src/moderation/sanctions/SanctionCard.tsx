@@ -37,6 +37,8 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
   const term = endsAt === null ? texts.forGood : texts.until(timeOf(endsAt))
   // A warning or a deleted post restricts nothing, so "no end date" would only alarm.
   const hasTerm = (action !== "none" && action !== "delete_statuses") || !active || endsAt !== null
+  // Only the staff gets a `reason`, and the text of a post that it has deleted.
+  const expectsText = action === "delete_statuses" && reason !== undefined
   return (
     <article className="sanction">
       {header}
@@ -67,6 +69,7 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
             ? <p className="quiet">{texts.postOf(timeOf(at))} · {texts.postDeleted}</p>
             : <a href={pathOfPost({ account: sanction.targetAccount, id })}>{texts.postOf(timeOf(at))}</a>}
           {excerpt !== "" && <p dir="auto">{excerpt}</p>}
+          {expectsText && excerpt === "" && mediaCount === 0 && <p className="quiet">{texts.textNotKept}</p>}
           {mediaCount > 0 && <p className="quiet">{texts.attachments(mediaCount.toLocaleString(code))}</p>}
         </div>
       ))}

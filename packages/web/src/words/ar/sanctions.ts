@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/ar"
 export const sanctions = {
   ...shared,
   hint: "التحذيرات والعقوبات والطعون",
+  textNotKept:
+    "لا يُحتفظ بالنص إلا للمنشورات العامة وغير المدرجة، ولمدة محدودة فقط. إن كان المنشور قد أُبلغ عنه، فراجع البلاغ.",
   loggedReason: "السبب في السجل",
   byBatch: "فُرضت بإجراء جماعي",
   report: "البلاغ",

@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/de"
 export const sanctions = {
   ...shared,
   hint: "Verwarnungen, Sanktionen und Einsprüche",
+  textNotKept:
+    "Der Text wird nur bei öffentlichen und nicht gelisteten Beiträgen aufbewahrt, und nur für begrenzte Zeit. Wurde der Beitrag gemeldet, sieh in der Meldung nach.",
   loggedReason: "Grund im Protokoll",
   byBatch: "Durch eine Sammelaktion verhängt",
   report: "Meldung",

@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/en"
 export const sanctions = {
   ...shared,
   hint: "Warnings, sanctions and appeals",
+  textNotKept:
+    "The text is kept only for public and unlisted posts, and only for a limited time. If the post was reported, see its report.",
   loggedReason: "Reason in the log",
   byBatch: "Imposed by a batch",
   report: "Report",

@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/es"
 export const sanctions = {
   ...shared,
   hint: "Advertencias, sanciones y apelaciones",
+  textNotKept:
+    "El texto solo se conserva para publicaciones públicas y no listadas, y solo por un tiempo limitado. Si la publicación fue denunciada, consulta la denuncia.",
   loggedReason: "Motivo en el registro",
   byBatch: "Impuesta por un lote",
   report: "Denuncia",

@@ -4,6 +4,8 @@ import { sanctions as shared } from "@rookery/domain/words/ja"
 export const sanctions = {
   ...shared,
   hint: "警告、処分、異議申し立て",
+  textNotKept:
+    "本文が保存されるのは公開と未収載の投稿だけで、保存期間にも限りがあります。通報された投稿の場合は、その通報をご覧ください。",
   loggedReason: "操作履歴に残された理由",
   byBatch: "一括操作による措置",
   report: "通報",

@@ -4,6 +4,7 @@ import { sanctions as shared } from "@rookery/domain/words/zh"
 export const sanctions = {
   ...shared,
   hint: "警告、处罚和申诉",
+  textNotKept: "只有公开和不公开列出的帖子会保留正文，且保留时间有限。如果该帖子被举报过，请查看举报。",
   loggedReason: "日志中的原因",
   byBatch: "由批量操作执行",
   report: "举报",

@@ -82,16 +82,18 @@ const search = (deps: Needs): Route =>
 
 const selection = (deps: Needs): Route =>
   moderating(deps, "GET", "accounts/selection", "admin:read:accounts", {
-    summary: "The ids of all accounts that a search finds, for a batch. The default `status` is `active`",
+    summary:
+      "The ids of all accounts that a search finds, for a batch, without the staff. The default `status` is `active`",
     input: decodeSelection,
     fields,
     answer: Output.partial(BatchSchemas.AccountSelection)
-  }, (request, _, role) =>
+  }, (request) =>
     Effect.gen(function*() {
       const input = yield* decodeSelection(request.fields)
       const query = { before: Input.idOf(input.max_id), after: undefined, limit: accountsMax + 1 }
       const ids = yield* deps.staff.search.find({ ...filterOf(input), status: input.status ?? "active" }, query)
-      const allowed = (yield* deps.staff.search.standings(ids.slice(0, accountsMax))).filter((one) => mayAct(role, one))
+      const standings = yield* deps.staff.search.standings(ids.slice(0, accountsMax))
+      const allowed = standings.filter((one) => one.isPerson && one.role === "none")
       const idsOf = (isSpared: boolean): ReadonlyArray<string> =>
         allowed.filter((one) => (one.isEstablished || one.ownsGroup) === isSpared).map(({ id }) => String(id))
       return Answer.json({

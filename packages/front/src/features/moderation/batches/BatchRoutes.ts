@@ -1,8 +1,8 @@
 /** Decisions about many accounts. The routes only record a decision, and a runner carries it out. */
-import type { Role } from "@rookery/domain/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Batches from "@rookery/domain/moderation/Batches"
-import type { Batch, SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import type { Batch, SanctionStore, StaffMember } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
@@ -20,7 +20,9 @@ interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly sanctions: SanctionStore["Service"]
 }
 
-const entityOf = ({ actionAt, actionReason, by, byUsername, createdAt, createdByUsername, id, ...rest }: Batch) => ({
+type Shown = Batch & { readonly next_actions: ReadonlyArray<Batches.LaterAction> }
+
+const entityOf = ({ actionAt, actionReason, by, byUsername, createdAt, createdByUsername, id, ...rest }: Shown) => ({
   id: String(id),
   created_at: createdAt.toISOString(),
   created_by_username: createdByUsername,
@@ -30,6 +32,17 @@ const entityOf = ({ actionAt, actionReason, by, byUsername, createdAt, createdBy
   by_username: byUsername,
   ...rest
 })
+
+const neededFor: Readonly<Record<Batches.LaterAction, Roles.Role>> = { undo: "moderator", delete: "admin" }
+
+const withNextActions = (deps: Needs, batch: Batch, reader: StaffMember) =>
+  Effect.map(
+    deps.sanctions.batches.nextActions(batch, reader),
+    (all) => ({ ...batch, next_actions: all.filter((next) => Roles.isAtLeast(reader.role, neededFor[next])) })
+  )
+
+const answerOf = (deps: Needs, batch: Batch, reader: StaffMember) =>
+  Effect.map(withNextActions(deps, batch, reader), (one) => Answer.json(entityOf(one)))
 
 const decodeFilter = Input.decoder(Schema.Struct({ account_id: Input.MaybeId }))
 
@@ -61,8 +74,12 @@ const create = (deps: Needs): Route =>
     Effect.gen(function*() {
       const input = yield* decodeNew(request.fields)
       const ids = yield* idsIn(Input.asList<string>(input.account_ids))
-      const batch = yield* deps.sanctions.batches.create(input.action, ids, { ...yield* actOf(request, me), role })
-      return Answer.json(entityOf(batch))
+      const batch = yield* deps.sanctions.batches.create(input.action, ids, {
+        ...yield* actOf(request, me),
+        by: me.id,
+        role
+      })
+      return yield* answerOf(deps, batch, { by: me.id, role })
     }))
 
 const conflicts: Readonly<Record<Batches.LaterAction, string>> = {
@@ -70,17 +87,17 @@ const conflicts: Readonly<Record<Batches.LaterAction, string>> = {
   delete: "Only the accounts of a finished suspension can be deleted"
 }
 
-const setAction = (deps: Needs, needed: Role, action: Batches.LaterAction, summary: string): Route =>
-  forRole(needed)(deps, "POST", `batches/:id/${action}`, "admin:write:accounts", {
+const setAction = (deps: Needs, action: Batches.LaterAction, summary: string): Route =>
+  forRole(neededFor[action])(deps, "POST", `batches/:id/${action}`, "admin:write:accounts", {
     summary,
     input: decodeReason,
     answer: AccountBatch,
     errors: { 409: conflicts[action] }
   }, (request, me, role) =>
     Effect.gen(function*() {
-      const decider = { ...yield* actOf(request, me), role }
+      const decider = { ...yield* actOf(request, me), by: me.id, role }
       const batch = yield* found(yield* deps.sanctions.batches.setAction(yield* idIn(request, 0), action, decider))
-      if (batch !== "Conflict") return Answer.json(entityOf(batch))
+      if (batch !== "Conflict") return yield* answerOf(deps, batch, decider)
       return yield* Effect.fail(withCode(new ApiError({ status: 409, error: conflicts[action] }), "conflict"))
     }))
 
@@ -91,17 +108,22 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: [decodeFilter, Lists.decodePaging],
     fields: { account_id: "Only the batches that this account was selected for" },
     answer: Output.paged(AccountBatch)
-  }, (request) =>
+  }, (request, me, role) =>
     Effect.gen(function*() {
       const account = Input.idOf((yield* decodeFilter(request.fields)).account_id)
-      return yield* Lists.pageAnswer(deps, request, (query) => deps.sanctions.batches.page(query, account), entityOf)
+      return yield* Lists.pageAnswer(deps, request, (query) =>
+        Effect.flatMap(
+          deps.sanctions.batches.page(query, account),
+          (batches) => Effect.forEach(batches, (batch) => withNextActions(deps, batch, { by: me.id, role }))
+        ), entityOf)
     })),
   moderating(deps, "GET", "batches/:id", "admin:read:accounts", {
     summary: "One batch, with its progress",
     answer: AccountBatch
-  }, (request) =>
+  }, (request, me, role) =>
     Effect.gen(function*() {
-      return Answer.json(entityOf(yield* found(yield* deps.sanctions.batches.byId(yield* idIn(request, 0)))))
+      const batch = yield* found(yield* deps.sanctions.batches.byId(yield* idIn(request, 0)))
+      return yield* answerOf(deps, batch, { by: me.id, role })
     })),
   moderating(deps, "GET", "batches/:id/rejected", "admin:read:accounts", {
     summary: "The applicants whom a batch has rejected, newest first",
@@ -118,6 +140,6 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
         (one) => ({ ...one, id: String(one.id) })
       )
     })),
-  setAction(deps, "moderator", "undo", "Lift the suspensions of a batch, and reopen the reports that it resolved"),
-  setAction(deps, "admin", "delete", "Delete for ever the accounts that a batch still keeps suspended")
+  setAction(deps, "undo", "Lift the suspensions of a batch, and reopen the reports that it resolved"),
+  setAction(deps, "delete", "Delete for ever the accounts that a batch still keeps suspended")
 ]

@@ -16,15 +16,19 @@ export const FoundAccount = entity("FoundAccount", "An account in the staff's se
   )
 }))
 
-export const AccountSelection = entity("AccountSelection", "The found accounts on which you may act", () => ({
-  account_ids: list(Id),
-  spared_ids: about(list(Id), "Established accounts and owners of groups. They are not in `account_ids`"),
-  admitted_ids: about(
-    list(Id),
-    "The accounts of both lists that were invited, approved, or created by the operator or an app"
-  ),
-  more: about(Flag, `Whether more than the newest ${Batches.accountsMax} accounts match`)
-}))
+export const AccountSelection = entity(
+  "AccountSelection",
+  "The found accounts on which you may act, without the staff",
+  () => ({
+    account_ids: list(Id),
+    spared_ids: about(list(Id), "Established accounts and owners of groups. They are not in `account_ids`"),
+    admitted_ids: about(
+      list(Id),
+      "The accounts of both lists that were invited, approved, or created by the operator or an app"
+    ),
+    more: about(Flag, `Whether more than the newest ${Batches.accountsMax} accounts match`)
+  })
+)
 
 export const AccountBatch = entity("AccountBatch", "One decision about many accounts", () => ({
   id: Id,
@@ -38,7 +42,8 @@ export const AccountBatch = entity("AccountBatch", "One decision about many acco
   action_at: about(Time, "When that action was chosen"),
   action_reason: about(Text, "Why that action was chosen"),
   processed: about(Count, "The action is finished when this equals `size`"),
-  changed: about(Count, "The accounts that the action has not skipped")
+  changed: about(Count, "The accounts that the action has not skipped"),
+  next_actions: about(list(oneOf(Batches.laterActions)), "The actions with which you could still change an account")
 }))
 
 export const RejectedApplicant = entity("RejectedApplicant", "Somebody whom a batch has rejected", () => ({

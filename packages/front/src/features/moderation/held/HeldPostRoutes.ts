@@ -19,12 +19,13 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 const list = (deps: Needs): Route =>
   moderating(deps, "GET", "held_posts", "admin:read:reports", {
-    summary: "The posts that wait for a moderator, newest first. Without those of suspended accounts",
+    summary: "The posts that wait for my decision, newest first. Without those of suspended accounts",
     input: decodePage,
     answer: Output.paged(HeldPostSchemas.HeldPost)
-  }, (request) =>
+  }, (request, me, role) =>
     Effect.gen(function*() {
-      const entries = yield* deps.heldQueue.page(Input.cursorQuery(yield* decodePage(request.fields)))
+      const query = Input.cursorQuery(yield* decodePage(request.fields))
+      const entries = yield* deps.heldQueue.page(query, { by: me.id, role })
       const posts = yield* Effect.forEach(entries, deps.heldQueue.read, { concurrency: 4 })
       return { ...Answer.json(posts.filter((post) => post !== undefined)), link: linkOf(deps, request, entries) }
     }))
@@ -34,10 +35,13 @@ const decide = (deps: Needs, verb: string, decision: Decision, summary: string):
     summary,
     input: decodeReason,
     answer: Output.empty,
-    errors: { 404: "Somebody has decided already, or the author has deleted the post or is suspended" }
-  }, (request, me) =>
+    errors: {
+      404: "Somebody has decided already, the author has deleted the post or is suspended, or I may not decide"
+    }
+  }, (request, me, role) =>
     Effect.gen(function*() {
-      yield* deps.heldQueue.decide({ id: yield* idIn(request), decision, by: me.id, reason: yield* reasonIn(request) })
+      const [id, reason] = [yield* idIn(request), yield* reasonIn(request)]
+      yield* deps.heldQueue.decide({ id, decision, by: me.id, role, reason })
       return Answer.json({})
     }))
 

@@ -1,6 +1,12 @@
 /** The moderators' queue of all datacenters. A held post stays in its author's datacenter, so the others ask for it. */
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { AccountId } from "@rookery/domain/ids/Ids"
-import { type Decision, HeldPostStore, type QueueEntry } from "@rookery/store/moderation/held/HeldPostStore"
+import {
+  type Decision,
+  HeldPostStore,
+  type QueueEntry,
+  type StaffMember
+} from "@rookery/store/moderation/held/HeldPostStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema, type Scope } from "effect"
@@ -11,15 +17,17 @@ import { type ApiError, notFound, unavailable } from "../../../http/Errors.ts"
 import * as HeldPostJson from "./HeldPostJson.ts"
 
 export interface HeldQueue {
-  readonly page: (query: CursorQuery) => Effect.Effect<ReadonlyArray<QueueEntry>, StoreError>
+  readonly page: (query: CursorQuery, member: StaffMember) => Effect.Effect<ReadonlyArray<QueueEntry>, StoreError>
   /** Undefined if the post has left the queue, or its datacenter does not answer. */
   readonly read: (entry: QueueEntry) => Effect.Effect<HeldPostJson.Entity | undefined, StoreError>
   readonly decide: (asked: typeof deciding.request.Type) => Effect.Effect<void, ApiError | StoreError>
 }
 
+const Member = Schema.Struct({ by: AccountId, role: Schema.Literals(Roles.all) })
+
 const listing = {
   name: "held-posts",
-  request: Pages.Query,
+  request: Schema.Struct({ query: Pages.Query, member: Member }),
   answer: Schema.Array(Schema.Struct({ id: Schema.BigInt, account: AccountId }))
 }
 
@@ -33,7 +41,7 @@ const deciding = {
   request: Schema.Struct({
     id: Schema.BigInt,
     decision: Schema.Literals(["approved", "rejected"] satisfies Array<Decision>),
-    by: AccountId,
+    ...Member.fields,
     reason: Schema.String
   }),
   answer: Schema.Boolean
@@ -52,11 +60,11 @@ export const make = (
       return held && author && HeldPostJson.entity(held, author, deps.settings)
     })
     const decideHere = ({ decision, id, ...audit }: typeof deciding.request.Type) => store.decide(id, decision, audit)
-    const pages = yield* everywhere(listing, store.page)
+    const pages = yield* everywhere(listing, ({ member, query }) => store.page(query, member))
     const askToRead = yield* share(reading, (id) => Effect.map(readHere(id), (one) => one ? JSON.stringify(one) : null))
     const askToDecide = yield* share(deciding, decideHere)
     return {
-      page: (query) => Effect.map(pages(query), (all) => Pages.merge(query, all, ({ id }) => id)),
+      page: (query, member) => Effect.map(pages({ query, member }), (all) => Pages.merge(query, all, ({ id }) => id)),
       read: Effect.fnUntraced(function*({ account, id }) {
         const json = (yield* askToRead.owner(account, id)).answers[0]?.answer
         return json ? JSON.parse(json) as HeldPostJson.Entity : yield* readHere(id)

@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { eventually } from "../../../fixtures/FrontFixture.ts"
 import { added, fetched } from "../../../fixtures/Pictures.ts"
 import * as Staff from "../../../fixtures/Staff.ts"
-import { held, queue, refused, test, tomorrow } from "./Held.ts"
+import { as, held, queue, refused, test, tomorrow } from "./Held.ts"
 
 test(
   "a rule refuses each text of a post and of an edit, but reads nothing private",
@@ -248,4 +248,23 @@ test("a repeat is no new post, although it has a former name", function*({ ann, 
   assert.lengthOf(waiting, 1)
   yield* mona.ok(`POST ${queue}/${waiting[0].id}/reject`)
   assert.deepStrictEqual([yield* ann.writes(json, "key"), yield* mona.count], [refused, 0])
+})
+
+test("nobody decides about a higher role's post, and only the highest role about their own", function*(cast) {
+  const { client, mona, sql } = cast
+  yield* mona.addRules
+  const peer = as(client, yield* Staff.member(client, sql, "peer", "moderator"))
+  const olga = as(client, yield* Staff.member(client, sql, "olga", "owner"))
+  for (const author of [mona, peer, olga]) assert.strictEqual(yield* author.writes({ status: "casino" }), held)
+  for (const [reader, authors] of [[mona, ["peer"]], [olga, ["olga", "peer", "mona"]]] as const) {
+    assert.deepStrictEqual((yield* reader.ok(`GET ${queue}`)).map(({ account }) => account.username), authors)
+    assert.strictEqual((yield* reader.ok("GET x/admin/overview")).held_posts, authors.length)
+  }
+  const [ofOlga, ofPeer, ofMona] = yield* olga.ok(`GET ${queue}`)
+  assert.strictEqual(yield* mona.tries(`POST ${queue}/${ofOlga.id}/reject`), "404 not_found")
+  assert.strictEqual(yield* mona.tries(`POST ${queue}/${ofMona.id}/approve`), "404 not_found")
+  yield* mona.ok(`POST ${queue}/${ofPeer.id}/approve`)
+  yield* olga.ok(`POST ${queue}/${ofOlga.id}/approve`)
+  yield* sql`UPDATE accounts SET admin = false, role = NULL WHERE id = ${BigInt(olga.id)}`
+  yield* mona.ok(`POST ${queue}/${ofMona.id}/approve`)
 })

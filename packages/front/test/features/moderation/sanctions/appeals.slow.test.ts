@@ -6,6 +6,7 @@ import { SqlClient } from "effect/sql"
 import { drain } from "../../../fixtures/Background.ts"
 import { withFront } from "../../../fixtures/FrontFixture.ts"
 import * as Groups from "../../../fixtures/Groups.ts"
+import { added } from "../../../fixtures/Pictures.ts"
 import * as Staff from "../../../fixtures/Staff.ts"
 
 it.live("an appeal shows the staff the deleted text, its report and the reason, and shows the person none of them", () =>
@@ -55,5 +56,41 @@ it.live("an appeal shows the staff the deleted text, its report and the reason, 
       yield* call(olga, "DELETE", `v1/admin/accounts/${bob.id}`)
       yield* drain(sql, "account_removals")
       assert.isEmpty(yield* sql`SELECT FROM sanction_posts`)
+    })
+  ))
+
+it.live("the kept text has the options of a poll, and the descriptions of attachments", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const mona = yield* Staff.member(client, yield* SqlClient.SqlClient, "mona", "moderator")
+      const bob = yield* client.signUp("bob")
+      const picture = (yield* added(client, bob)).id
+      yield* client.ok("PUT", `/api/v1/media/${picture}`, { token: bob.token, json: { description: "A rook" } })
+      for (const more of [{ poll: { options: ["Ann", "Cat"], expires_in: 600 } }, { media_ids: [picture] }]) {
+        yield* client.ok("DELETE", `/api/x/admin/posts/${(yield* client.post(bob, "Who?", more)).id}`, mona)
+      }
+      const sanctions = yield* mona.get(`/api/x/admin/accounts/${bob.id}/sanctions`)
+      assert.deepStrictEqual(sanctions.map(({ posts }) => posts[0].text), ["Who?\n\nA rook", "Who?\n\n• Ann\n• Cat"])
+    })
+  ))
+
+it.live("the badge and the bell count only the appeals and reports that the reader may decide", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const olga = yield* Staff.member(client, sql, "olga", "owner")
+      const adam = yield* Staff.member(client, sql, "adam", "admin")
+      const [mona, peer] = yield* Effect.forEach(["mona", "peer"], (one) => Staff.member(client, sql, one, "moderator"))
+      const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
+      for (const { id, token } of [adam, mona, peer, bob]) {
+        yield* olga.act({ id, token }, "action", { type: "none" })
+        const [warning] = yield* client.ok("GET", "/api/x/sanctions", { token })
+        yield* client.ok("POST", `/api/x/sanctions/${warning.id}/appeal`, { token, json: { text: "Please" } })
+        yield* client.ok("POST", "/api/v1/reports", { token: ann.token, json: { account_id: id } })
+      }
+      for (const [reader, appeals, reports] of [[olga, 4, 4], [adam, 3, 3], [mona, 1, 2]] as const) {
+        assert.include(yield* reader.get("/api/x/admin/overview"), { appeals, reports })
+        assert.lengthOf(yield* reader.get("/api/v1/notifications?types[]=admin.appeal"), appeals)
+      }
     })
   ))
