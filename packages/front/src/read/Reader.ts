@@ -138,6 +138,9 @@ export interface Page {
  */
 const plainRefillsMax = 1
 
+/** After this many refills that named the viewer, all further ones do: hidden posts are then more than one burst. */
+const namedReadsToStay = 2
+
 const emptyList = Effect.succeed(JsonText.bytesOf(JsonText.list<Status>([])))
 
 export const make = (
@@ -168,12 +171,13 @@ export const make = (
   const visible: Reader["visible"] = (viewer, ids, context, filterContext) =>
     Effect.map(sift(viewer, ids, context, filterContext), ({ shown }) => shown)
 
-  /** Steps one to three. `wasMostlyHidden` tells of the previous read. */
+  /** Steps one to three. */
   const readOnce = Effect.fnUntraced(
-    function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number, wasMostlyHidden: boolean) {
+    function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number, previous: Refill.Part | undefined) {
       const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
       const isLate = refills > plainRefillsMax
-      const namesViewer = isLate && wasMostlyHidden
+      const namedReads = previous?.namedReads ?? 0
+      const namesViewer = isLate && (previous?.isMostlyHidden === true || namedReads >= namedReadsToStay)
       const ids = yield* skeleton(
         namesViewer ? { ...query, shownTo: { viewer: viewer?.id, context, visits: viewer?.visits } } : query
       )
@@ -185,6 +189,7 @@ export const make = (
         isLast: ids.length < query.limit,
         stoppedAt: undefined,
         isMostlyHidden: 2 * hidden > ids.length,
+        namedReads: namedReads + (namesViewer ? 1 : 0),
         uncounted: isLate && !namesViewer ? hidden : 0
       } satisfies Refill.Part
     }
@@ -200,7 +205,7 @@ export const make = (
     Refill.untilFull({
       query,
       spare,
-      read: (part, refills, previous) => readOnce(timeline, part, refills, previous?.isMostlyHidden === true)
+      read: (part, refills, previous) => readOnce(timeline, part, refills, previous)
     })
 
   const hideRepeats = <E>(timeline: Timeline<E>, items: ReadonlyArray<Hydrated>) =>

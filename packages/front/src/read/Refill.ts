@@ -21,9 +21,12 @@ export interface Part {
   readonly stoppedAt: bigint | undefined
   /** Whether the visibility rules hid most of the ids. */
   readonly isMostlyHidden?: boolean
+  /** How many reads of the page have named the viewer, including this one. */
+  readonly namedReads?: number
   /**
    * Ids that the database could have left out. They do not count against the limit of reads, so that they cannot make a
-   * page short (I7). If they are most of the ids, the next read must have none.
+   * page short (I7). If they are most of the ids, `Job.read` must name the viewer in its next read. That read counts in
+   * full, so the loop ends.
    */
   readonly uncounted?: number
 }

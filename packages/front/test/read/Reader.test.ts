@@ -72,7 +72,7 @@ describe("a page", () => {
         const skeleton = (part: PageQuery) => Effect.succeed(plain(ids, part))
         const page = yield* reader.readPage({
           viewer: undefined,
-          skeleton: run % 2 === 0 ? skeleton : ReadAhead.of(skeleton),
+          skeleton: run % 2 === 0 ? skeleton : ReadAhead.of(skeleton, 0),
           context
         }, query)
         const visible = ids.filter((id) => there.has(id))
@@ -110,7 +110,7 @@ describe("a page", () => {
       const skeleton = ReadAhead.of((part) => {
         reads++
         return Effect.succeed(plain(ids, part))
-      })
+      }, 0)
       const page = yield* reader.readPage(
         { viewer: undefined, skeleton, context: "home" },
         { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
@@ -133,7 +133,7 @@ describe("a page", () => {
         const skeleton = ReadAhead.of((part) => {
           counts.reads++
           return Effect.succeed(plain(ids, part))
-        })
+        }, 0)
         const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
         const { items } = yield* reader.readPage({ viewer: undefined, skeleton, context: "home" }, query)
         return { ...counts, isShown: items.some(({ rendered }) => rendered.id === at(490)) }
@@ -149,10 +149,11 @@ describe("a page", () => {
       assert.isFalse((yield* readWith(new Map([[at(490), at(500, 1)], [at(480), at(500, 1)]]), true)).isShown)
     }))
 
-  it.effect("of Home that a filter keeps short reads ids in bulk, and names the viewer only among hidden posts", () =>
+  it.effect("of Home that a filter keeps short asks for 100 ids at most, and names the viewer only among hidden posts", () =>
     Effect.gen(function*() {
-      const ids = Array.from({ length: 8_000 }, (_, n) => BigInt(n + 1))
-      const isThere = (id: bigint) => id % 4n !== 0n && (id < 3_000n || id > 5_000n)
+      const ids = Array.from({ length: 48_000 }, (_, n) => BigInt(n + 1))
+      const isThere = (id: bigint) =>
+        id % 4n !== 0n && (id < 3_000n || id > 5_000n) && (id <= 8_000n || id % 20n === 1n)
       const hydration = {
         posts: (requested) => Effect.succeed(requested.map((id) => isThere(id) ? hydrated(id) : undefined))
       }
@@ -161,8 +162,9 @@ describe("a page", () => {
         const reads = { plain: 0, named: 0 }
         const skeleton = ReadAhead.of((part) => {
           reads[part.shownTo === undefined ? "plain" : "named"]++
+          assert.isAtMost(part.limit, 100, "a runner of 0.11 may read that many posts of every followee")
           return Effect.succeed(plain(part.shownTo === undefined ? ids : ids.filter(isThere), part))
-        })
+        }, 0)
         const filtered = new Set<bigint>()
         const belongs = ({ rendered }: Hydrated) => !filtered.add(rendered.id)
         const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20, ...bounds }
@@ -170,10 +172,11 @@ describe("a page", () => {
         const end = query.minId > 0n ? { maxId: cursors.first + 1n } : { sinceId: cursors.last - 1n }
         assert.sameMembers([...filtered], ids.filter((id) => isThere(id) && inRange({ ...query, ...end }, id)))
         assert.closeTo(filtered.size, 1_600, 100, "hidden posts do not count against the limit")
-        assert.isAtMost(reads.plain, 7)
-        return reads.named
+        return reads
       })
-      assert.deepStrictEqual(yield* Effect.forEach([{}, { maxId: 5_001n }, { minId: 2_500n }], readFrom), [0, 1, 1])
+      const bursts = yield* Effect.forEach([{ maxId: 8_001n }, { maxId: 5_001n }, { minId: 2_500n }], readFrom)
+      assert.deepStrictEqual(bursts.map(({ named }) => named), [0, 1, 1])
+      assert.deepStrictEqual(yield* readFrom({}), { plain: 3, named: 15 }, "most posts are hidden throughout")
     }))
 
   it.effect("says where to continue if too many posts are hidden to fill it", () =>

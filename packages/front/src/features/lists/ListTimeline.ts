@@ -4,7 +4,6 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
-import * as ReadAhead from "../../read/ReadAhead.ts"
 import type { Page, TimelineQuery } from "../../read/Reader.ts"
 import type { ReadsRepliesTo } from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -39,7 +38,7 @@ export const page = (
   reader.readPage({
     viewer: owner,
     context: "list",
-    skeleton: ReadAhead.of(listCache.idsOf(cached), 0),
+    skeleton: listCache.idsOf(cached),
     source: { _tag: "List", list: cached.list.id },
     belongs: isListedIn(cached),
     readsRepliesTo: readsRepliesTo(cached)
