@@ -5,11 +5,14 @@ import { fewSourcesMax, rowsPerLookup } from "../timelines/SourcePages.ts"
 
 /**
  * Defines the CTE `posting`: the rows of the CTE `sources` whose `author` may have delivered a post from the id `floor`
- * up. For many sources it scans these posts, unless that costs more than the lookups would. Otherwise it has all rows.
+ * up. It scans these posts: one for each source at most, or for many sources as many as the lookups would cost. If
+ * there are more posts, it has all rows. `scanned` aggregates first, since on a large server the planner would estimate
+ * a plain `IN (SELECT …)` as too large for a hash, and walk the posts for each source.
  */
 export const posting = (sql: SqlClient.SqlClient, floor: Statement.Fragment): Statement.Fragment => sql`
   scan_bound AS MATERIALIZED (
-    SELECT CASE WHEN count(*) > ${fewSourcesMax}::int THEN count(*) * ${rowsPerLookup}::int ELSE 0 END AS rows FROM sources
+    SELECT CASE WHEN count(*) > ${fewSourcesMax}::int THEN count(*) * ${rowsPerLookup}::int ELSE count(*) END AS rows
+    FROM sources
   ), scanned AS MATERIALIZED (
     SELECT count(*) = (SELECT rows FROM scan_bound) AS is_cut, array_agg(p.author) || array_agg(p.of_group) AS accounts
     FROM (

@@ -93,37 +93,40 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       assert.deepStrictEqual((yield* readOn(bob!, next.position)).events, [])
     }))
 
-  it.effect("looks up only the followees who have just posted, unless a scan of the new posts costs more", () =>
-    Effect.gen(function*() {
-      const [sql, [ann, bob, club, stranger]] = [yield* SqlClient.SqlClient, yield* people(4)]
-      yield* sql`INSERT INTO groups (account, private, joining) VALUES (${club.id}, false, 'open')`
-      const followees = [ann, club, ...yield* Database.crowd(500)]
-      yield* sql`
+  it.effect.each([100, 500])(
+    "looks up only those of %i followees who have just posted, unless a scan costs more",
+    (size) =>
+      Effect.gen(function*() {
+        const [sql, [ann, bob, club, stranger]] = [yield* SqlClient.SqlClient, yield* people(4)]
+        yield* sql`INSERT INTO groups (account, private, joining) VALUES (${club.id}, false, 'open')`
+        const followees = [ann, club, ...yield* Database.crowd(size)]
+        yield* sql`
         INSERT INTO follows (follower, followee, follower_no, followee_no, follower_shard, active)
         SELECT ${bob.id}, id, ${bob.no}, no, 1, true FROM accounts WHERE id IN ${sql.in(followees.map(({ id }) => id))}`
-      const write = (
-        count: number,
-        parts: string | null
-      ) => sql`INSERT INTO posts (id, author, author_no, visibility, parts)
+        const write = (
+          count: number,
+          parts: string | null
+        ) => sql`INSERT INTO posts (id, author, author_no, visibility, parts)
           SELECT ${
             Snowflake.make(Date.now(), 2, 0)
           }::bigint + n, ${stranger.id}, ${stranger.no}, 1, ${parts}::text::jsonb
           FROM generate_series(1, ${count}::int) n
           RETURNING id`
-      yield* settled
-      const from = yield* (yield* StreamEventStore).currentPosition
-      const [inClub] = yield* write(1, `{"group": "${club.id}"}`)
-      const wanted = [inClub.id, (yield* post(ann)).id, (yield* post(bob)).id]
-      yield* settled
-      const [{ events }, buffers] = yield* Database.withBuffers(readOn(bob, from))
-      assert.deepStrictEqual(updates(events), wanted)
-      assert.isBelow(buffers, followees.length)
+        yield* settled
+        const from = yield* (yield* StreamEventStore).currentPosition
+        const [inClub] = yield* write(1, `{"group": "${club.id}"}`)
+        const wanted = [inClub.id, (yield* post(ann)).id, (yield* post(bob)).id]
+        yield* settled
+        const [{ events }, buffers] = yield* Database.withBuffers(readOn(bob, from))
+        assert.deepStrictEqual(updates(events), wanted)
+        assert.isBelow(buffers, followees.length)
 
-      yield* write((followees.length + 1) * rowsPerLookup, null)
-      const last = yield* post(followees[2])
-      yield* settled
-      assert.deepStrictEqual(updates((yield* readOn(bob, from)).events), [...wanted, last.id])
-    }))
+        yield* write((followees.length + 1) * rowsPerLookup, null)
+        const last = yield* post(followees[2])
+        yield* settled
+        assert.deepStrictEqual(updates((yield* readOn(bob, from)).events), [...wanted, last.id])
+      })
+  )
 
   it.effect("tells the follower of a hashtag of a deletion, also when the post is erased", () =>
     Effect.gen(function*() {
