@@ -21,7 +21,10 @@ export interface List extends ListSettings {
   readonly owner: AccountId
 }
 
-/** Condition: the list may show the post `p`, which is a reply to somebody other than its owner. */
+/**
+ * Condition: the list may show the post `p`, which is a reply to somebody other than its owner. It takes a lookup, since
+ * a set would be read anew for each partition of `posts`.
+ */
 const mayShowReply = (
   sql: SqlClient.SqlClient,
   { id, owner, repliesPolicy }: List,
@@ -29,11 +32,11 @@ const mayShowReply = (
 ): Statement.Fragment => {
   switch (repliesPolicy) {
     case "list":
-      return sql`p.reply_to_author IN (SELECT account FROM list_members WHERE list = ${id})`
+      return sql`EXISTS (SELECT FROM list_members WHERE list = ${id} AND account = p.reply_to_author OFFSET 0)`
     case "followed":
       return shownTo === undefined
         ? sql`true`
-        : sql`p.reply_to_author IN (SELECT followee FROM follows WHERE follower = ${owner} AND active)`
+        : sql`(SELECT active FROM follows WHERE follower = ${owner} AND followee = p.reply_to_author) IS TRUE`
     case "none":
       return sql`false`
   }

@@ -24,8 +24,14 @@ export interface Sources {
 /** Up to this many sources, a page takes no scan. */
 export const fewSourcesMax = 255
 
-/** A scan reads about this many posts in the time of one lookup. */
-export const rowsPerLookup = 30
+/**
+ * A scan may read this many posts for each lookup that it saves. Posts usually lie in the order of their ids, and a scan
+ * is then far cheaper. Imported posts do not, and take up to a buffer each. A source's lookups take about ten buffers.
+ */
+export const rowsPerLookup = 10
+
+/** Each later round of lookups reads this many pages at most. So only one in as many sources can need another round. */
+const pagesPerRound = 4
 
 /** The first scan costs this share of the lookups that it may save. It shows how common the sources' posts are. */
 const probeShare = 0.1
@@ -38,14 +44,14 @@ const sourcesCte = (
     SELECT account, ${reader ?? null}::bigint AS reader FROM (${accounts}) given (account) LIMIT ${limit}::bigint)`
 
 /**
- * First takes a sample: the nearest few posts of each source. The page cannot reach further than the nearest entries of
- * the sample do. It then reads more posts only of sources whose whole sample is among these entries. If there are more
- * than `sourcesMax` sources, it returns only a row whose id is null.
+ * Reads in rounds, and keeps the nearest `limit` entries after each. The first round takes a few posts of each source.
+ * Later rounds read on only in sources of which all `asked` posts were kept, and not beyond the kept entries. If there
+ * are more than `sourcesMax` sources, it returns only a row whose id is null.
  */
 const byLookups = (sql: SqlClient.SqlClient, sources: Sources, query: PageQuery, sourcesMax: number | null) => {
   const { above, below, upwards } = boundsOf(query)
   const order = sql.literal(`ORDER BY id ${upwards ? "ASC" : "DESC"}`)
-  const [furthest, beyond, within] = upwards ? ["max(id)", ">", "<="] : ["min(id)", "<", ">="]
+  const [furthest, past, within] = upwards ? ["max(id)", ">", "<="] : ["min(id)", "<", ">="]
   const authorNo = sql.literal(sources.isForIdsOnly === true ? "0" : "e.author_no")
   const delivered = (rest: Statement.Fragment) =>
     deliveredBy(sql, {
@@ -54,27 +60,35 @@ const byLookups = (sql: SqlClient.SqlClient, sources: Sources, query: PageQuery,
       rest: sql`AND p.id > ${above} AND p.id < ${below} ${sources.condition} ${rest}`
     })
   return sql<Entry | { id: null }>`
-    WITH ${sourcesCte(sql, sources, sourcesMax === null ? null : sourcesMax + 1)}, plan AS MATERIALIZED (
+    WITH RECURSIVE ${sourcesCte(sql, sources, sourcesMax === null ? null : sourcesMax + 1)}, plan AS MATERIALIZED (
       SELECT least(${query.limit}::int, 1 + ${Math.ceil(1.5 * query.limit)}::int / (count(*) + 1)) AS each,
         coalesce(count(*) > ${sourcesMax}::int, false) AS has_too_many
       FROM sources
-    ), sample AS MATERIALIZED (
-      SELECT e.id, ${authorNo} AS author_no, s.* FROM sources s
+    ), rounds AS ((
+      SELECT e.id, ${authorNo} AS author_no, s.*, (SELECT each FROM plan) AS asked FROM sources s
       CROSS JOIN LATERAL (${delivered(sql`${order} LIMIT (SELECT each FROM plan)`)}) e
       WHERE NOT (SELECT has_too_many FROM plan) ${order} LIMIT ${query.limit}
-    ), edge AS MATERIALIZED (
-      SELECT CASE WHEN count(*) = ${query.limit} THEN ${sql.literal(furthest)} ELSE ${upwards ? idMax : 0n} END AS id
-      FROM sample
-    )
-    SELECT id, author_no AS "authorNo" FROM sample
-    UNION ALL
-    SELECT e.id, ${authorNo} FROM (
-      SELECT account, reader, ${sql.literal(furthest)} AS reached FROM sample
-      GROUP BY account, reader HAVING count(*) = (SELECT each FROM plan)
-    ) s CROSS JOIN LATERAL (${
-      delivered(sql`AND p.id ${sql.literal(beyond)} s.reached AND p.id ${sql.literal(within)} (SELECT id FROM edge)
-        ${order} LIMIT (SELECT ${query.limit} - each FROM plan)`)
-    }) e
+    ) UNION ALL (
+      WITH kept AS MATERIALIZED (SELECT * FROM rounds), unfinished AS MATERIALIZED (
+        SELECT account, reader, asked, ${sql.literal(furthest)} AS reached FROM kept
+        GROUP BY account, reader, asked HAVING count(*) = asked AND asked < ${query.limit}
+      ), step AS MATERIALIZED (
+        SELECT asked, least(${query.limit} - asked, 1 + ${pagesPerRound * query.limit}::int / count(*)) AS more
+        FROM unfinished GROUP BY asked
+      ), edge AS MATERIALIZED (
+        SELECT CASE WHEN count(*) = ${query.limit} THEN ${sql.literal(furthest)} ELSE ${upwards ? idMax : 0n} END AS id
+        FROM kept
+      )
+      SELECT *, (SELECT asked + more FROM step) FROM (
+        SELECT id, author_no, account, reader FROM kept
+        UNION ALL
+        SELECT e.id, ${authorNo}, s.account, s.reader FROM unfinished s CROSS JOIN LATERAL (${
+          delivered(sql`AND p.id ${sql.literal(past)} s.reached AND p.id ${sql.literal(within)} (SELECT id FROM edge)
+            ${order} LIMIT (SELECT more FROM step)`)
+        }) e
+      ) found WHERE EXISTS (SELECT FROM step) ${order} LIMIT ${query.limit}
+    ))
+    SELECT id, author_no AS "authorNo" FROM rounds WHERE asked = (SELECT max(asked) FROM rounds)
     UNION ALL SELECT NULL, NULL FROM plan WHERE has_too_many
     ${order} LIMIT ${query.limit}`
 }

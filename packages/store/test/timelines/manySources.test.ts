@@ -16,8 +16,10 @@ import * as Database from "../Database.ts"
  */
 const makeTimeline = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const [reader, stranger, group, muted, suspended, ...friends] = yield* Database.crowd(fewSourcesMax + 10)
-  const followed = [group, muted, suspended, ...friends]
+  const [reader, stranger, group, club, muted, suspended, ...friends] = yield* Database.crowd(fewSourcesMax + 10)
+  const followed = [group, club, muted, suspended, ...friends]
+  const start = Date.now() - 600_000
+  const deleted = Snowflake.floorAt(start)
   const kinds = (friend) => [
     { author: friend, home: friend, list: true },
     { author: friend, visibility: 2, home: friend, list: true },
@@ -25,6 +27,9 @@ const makeTimeline = Effect.gen(function*() {
     { author: friend, isDeleted: true },
     { author: friend, group: stranger },
     { author: stranger, group, home: group, list: true },
+    { author: stranger, group: club, visibility: 3, home: club, list: true },
+    { author: friend, repostOf: deleted, list: true, isHidden: true },
+    { author: friend, replyTo: friends.at(-1), home: friend, list: true },
     { author: stranger, isTagged: true, home: { no: 0 } },
     { author: friend, isTagged: true, home: friend, list: true },
     { author: reader, visibility: 3, home: reader },
@@ -35,27 +40,28 @@ const makeTimeline = Effect.gen(function*() {
   const mix = (from) => friends.slice(from, from + 6).flatMap(kinds)
   const strangers = (count) => Arrays.replicate({ author: stranger }, count)
   const reply = { author: friends[0], replyTo: stranger, home: friends[0], list: true, isHidden: true }
-  const start = Date.now() - 600_000
   const posts = [
+    { author: stranger, isDeleted: true },
     ...mix(0),
     ...strangers(12_000),
     ...mix(3).flatMap((post) => [post, ...strangers(40)]),
     ...mix(6),
     ...Arrays.replicate(reply, 100)
   ].map((post, n) => ({ ...post, id: Snowflake.floorAt(start + n) }))
-  const rows = posts.map(({ author, group, id, isDeleted, isTagged, replyTo, visibility = 0 }) => ({
+  const rows = posts.map(({ author, group, id, isDeleted, isTagged, replyTo, repostOf, visibility = 0 }) => ({
     id: String(id),
     author: String(author.id),
     author_no: author.no,
     visibility,
     reply_to: replyTo && "1",
     reply_to_author: replyTo && String(replyTo.id),
+    repost_of: repostOf && String(repostOf),
     deleted_at: isDeleted && "now",
     parts: group && { group: String(group.id) },
     text: isTagged ? "#jam" : ""
   }))
   const columns = sql.literal(Object.keys(rows[0]).join())
-  yield* sql`INSERT INTO groups (account, private, joining) VALUES (${group.id}, false, 'open')`
+  yield* sql`INSERT INTO groups (account, private, joining) VALUES (${group.id}, false, 'open'), (${club.id}, true, 'request')`
   yield* sql`
     INSERT INTO posts (${columns}) SELECT ${columns} FROM jsonb_populate_recordset(NULL::posts, ${
       JSON.stringify(rows)
@@ -75,7 +81,7 @@ const makeTimeline = Effect.gen(function*() {
     INSERT INTO mutes (account, target, account_no, target_no, notifications)
     VALUES (${reader.id}, ${muted.id}, ${reader.no}, ${muted.no}, true)`
   yield* sql`UPDATE authors SET disabled = true WHERE account = ${suspended.id}`
-  return { list: { id, owner: reader.id, repliesPolicy: "followed" }, posts: posts.toReversed(), reader }
+  return { list: { id, owner: reader.id, repliesPolicy: "followed" }, posts: posts.toReversed(), reader, stranger }
 })
 
 const newest = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
@@ -99,7 +105,7 @@ layer(Database.layer, { excludeTestServices: true })("with many sources", (it) =
     () =>
       Effect.gen(function*() {
         const [lists, streams, timelines] = [yield* ListStore, yield* StreamEventStore, yield* TimelineStore]
-        const { list, posts, reader } = yield* makeTimeline
+        const { list, posts, reader, stranger } = yield* makeTimeline
         for (const viewer of [undefined, reader.id]) {
           const shown = posts.filter(({ isHidden }) => viewer === undefined || !isHidden)
           yield* assertPages(
@@ -115,6 +121,15 @@ layer(Database.layer, { excludeTestServices: true })("with many sources", (it) =
           yield* assertPages(
             (query) => lists.page(list, { ...query, shownTo: viewer && { viewer, context: "list" } }),
             shown.filter((post) => post.list).map(({ id }) => id),
+            (id) => id
+          )
+        }
+
+        for (const repliesPolicy of ["list", "none"]) {
+          const isAllowed = ({ replyTo }) => replyTo === undefined || (repliesPolicy === "list" && replyTo !== stranger)
+          yield* assertPages(
+            (query) => lists.page({ ...list, repliesPolicy }, query),
+            posts.filter((post) => post.list && isAllowed(post)).map(({ id }) => id),
             (id) => id
           )
         }
