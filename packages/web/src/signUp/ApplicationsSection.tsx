@@ -48,7 +48,7 @@ export default function ApplicationsSection(): ReactNode {
             empty={Object.keys(filter).length === 0 ? empty : <Empty title={noPeople} />}
           >
             {(applicants, checkboxOf) => applicants.map((one) => (
-              <div key={one.id} className="batch-row">
+              <div key={one.id} className="batch-row" data-row>
                 {checkboxOf(one)}
                 <Row {...one} />
               </div>
