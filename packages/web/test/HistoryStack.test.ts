@@ -155,3 +155,22 @@ test("links still work if the browser cannot go back", async () => {
   vi.runAllTimers()
   expect(tab.trail()).toEqual(["/first", "/second"])
 })
+
+test("a new address waits for the page's overlays, and is dropped with the page", async () => {
+  const tab = makeTab()
+  const close = tab.show("menu")
+  await tab.rest()
+  tab.stack.setAddress("/first?people=1")
+  await tab.rest()
+  expect(tab.open).toEqual(["menu"])
+  close()
+  await tab.rest()
+  expect(tab.trail()).toEqual(["/first?people=1"])
+
+  tab.show("menu")
+  await tab.rest()
+  tab.stack.setAddress("/first?people=2")
+  tab.stack.open("/second", false)
+  await tab.rest()
+  expect(tab.trail()).toEqual(["/first?people=1", "/second"])
+})

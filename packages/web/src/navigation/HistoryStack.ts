@@ -37,6 +37,8 @@ export class HistoryStack {
   #moving: ReturnType<typeof setTimeout> | undefined
   /** The change of page that waits for that. A later one replaces it. */
   #waiting: (() => void) | undefined
+  /** The current page's next address. */
+  #address: string | undefined
 
   /** `onPage` runs when another page has become the current one. */
   constructor(history: History, onPage: () => void) {
@@ -82,12 +84,10 @@ export class HistoryStack {
     })
   }
 
-  /** Changes the address of the current page, which stays the same visit. */
+  /** Changes the address of the current page, which stays the same visit. That waits until its overlays have closed. */
   setAddress(address: string): void {
-    this.#fromDepth(0, () => {
-      this.#history.replaceState(this.#state(), "", address)
-      this.#onPage()
-    })
+    this.#address = address
+    this.#settleSoon()
   }
 
   /** Closes the current page: goes back, or to `start` if the app started here. */
@@ -133,6 +133,7 @@ export class HistoryStack {
 
   #show(key: string): void {
     this.#key = key
+    this.#address = undefined
     this.#onPage()
   }
 
@@ -163,6 +164,10 @@ export class HistoryStack {
       const state = this.#state()
       const [depth, wanted] = [state.depth ?? 0, this.#overlays.length]
       if (depth > wanted) this.#move(wanted - depth)
+      if (depth === 0 && this.#address !== undefined) {
+        this.#history.replaceState(state, "", this.#address)
+        this.#show(state.key)
+      }
       for (let next = depth + 1; next <= wanted; next++) {
         this.#history.pushState({ ...state, depth: next } satisfies State, "")
       }
