@@ -141,18 +141,17 @@ describe("a chat", () => {
     await close()
   }, millisMax)
 
-  it("takes its draft along to a moved account, but not to the account that a link names", async () => {
+  it("leaves its draft with the account that it was written for, whatever a link or a profile says", async () => {
     const { close, id, page, token } = await openChat("ann_east")
-    const successor = await signUp("ann")
-    await page.goto(`/conversations/@ann?people=${id}`)
-    await page.waitForURL(`**/@ann?people=${successor.id}`)
-    await holds(line(page), "")
+    const other = await signUp("ann")
     await makeCall(site().url)("PATCH", "/api/v1/accounts/update_credentials", token, { note: "Moved to @ann" })
+    await page.goto(`/conversations/@ann?people=${id}`)
+    await page.waitForURL(`**/@ann?people=${other.id}`)
+    await holds(line(page), "")
     await page.goto("/drafts")
     await follow(page, "Continue")
-    await page.waitForURL(`**/@ann?people=${successor.id}`)
+    await page.waitForURL(`**/@ann_east?people=${id}`)
     await holds(line(page), "A secret")
-    assert.hasAllKeys(await stored(page), [`rookery-draft:${person("marta").id}:chat=${successor.id}`])
     await close()
   }, millisMax)
 

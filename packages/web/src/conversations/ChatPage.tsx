@@ -6,7 +6,7 @@
 import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
 import { useInfiniteQuery, useQueries, useQuery } from "@tanstack/react-query"
-import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react"
+import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
@@ -17,7 +17,7 @@ import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { watchKeyboard } from "../fields/Keyboard.ts"
 import { pathOfGroup } from "../groups/Group.ts"
-import { setAddress } from "../navigation/History.ts"
+import { setAddress, useEntry } from "../navigation/History.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
@@ -33,7 +33,6 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { adoptDraftAfterMove } from "./ChatDrafts.ts"
 import { type Chat as Listed, keyOf, pathOfChat } from "./Chats.ts"
 import { historyQuery } from "./History.ts"
 import { markRead, useChats } from "./ListedChats.ts"
@@ -217,25 +216,10 @@ const Chat = ({ endedId, people }: { readonly endedId: string | undefined; reado
   )
 }
 
-/** Opens the chat with `people` in place of that with their `former` accounts. */
-const AfterMove = ({ former, people }: { readonly former: People; readonly people: People }): ReactNode => {
-  const me = useMe()!
-  useState(() => adoptDraftAfterMove(me.id, former, people))
-  return <Moved to={pathOfChat(people)} />
-}
-
-/**
- * Unless one of its people is gone, opens the chat under the names that they have now. `named` are the accounts that have
- * the names in the address, if these exist.
- */
-const Renamed = ({ ids, named }: { readonly ids: ReadonlyArray<string>; readonly named?: People }): ReactNode => (
+/** Unless one of its people is gone, opens the chat at `to`, or else under the names that they have now. */
+const Renamed = ({ ids, to }: { readonly ids: ReadonlyArray<string>; readonly to?: string }): ReactNode => (
   <Loaded query={useQuery(peopleQuery(useApi(), ids))}>
-    {(people) =>
-      people.length < ids.length
-        ? <Missing />
-        : named === undefined
-        ? <Moved to={pathOfChat(people)} />
-        : <AfterMove former={people} people={named} />}
+    {(people) => <Moved to={people.length === ids.length ? to ?? pathOfChat(people) : undefined} />}
   </Loaded>
 )
 
@@ -252,13 +236,14 @@ export default function ChatPage({ params, query }: PageProps): ReactNode {
   const path = `/conversations/@${params["name"]}`
   // Until its lookup has ended, a name may still stand for the account that had it at an earlier visit.
   const lacksIds = known.length === 0 && conversation === "" && !isAnyMissing && !found.some((one) => one.isFetching)
+  // Under a dialog, the address is the dialog's.
+  const isOnTop = useEntry().path === path
   useEffect(() => {
-    // Under a dialog, the address is the dialog's.
-    if (lacksIds && ids !== undefined && location.pathname === path) setAddress(`${path}?people=${ids}`)
-  }, [ids, lacksIds, path])
+    if (lacksIds && isOnTop && ids !== undefined) setAddress(`${path}?people=${ids}`)
+  }, [ids, isOnTop, lacksIds, path])
   if (isAnyMissing) return known.length > 0 ? <Renamed ids={known} /> : <Missing />
   // A name gets a new id when its person moves to another datacenter, or when a stranger takes a deleted account's name.
-  if (known.length > 0 && ids !== undefined && ids !== known.join("-")) return <Renamed ids={known} named={accounts} />
+  if (known.length > 0 && ids !== undefined && ids !== known.join("-")) return <Renamed ids={known} to={path} />
   if (accounts.length < names.length) {
     return found.some(({ isError }) => isError)
       ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />

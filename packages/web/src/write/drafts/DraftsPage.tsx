@@ -5,7 +5,7 @@ import { useApi } from "../../api/ApiContext.ts"
 import { visibilityOf } from "../../audience/Visibility.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { pathOfChat } from "../../conversations/Chats.ts"
-import { namesAfterMove, peopleQuery } from "../../conversations/People.ts"
+import { peopleQuery } from "../../conversations/People.ts"
 import * as Uploads from "../../media/Uploads.ts"
 import { notifiedOf } from "../../notifications/Texts.ts"
 import { ask } from "../../parts/Ask.tsx"
@@ -59,14 +59,13 @@ const Row = ({ audience, children, note, pictures, problem, text, title }: RowPr
   )
 }
 
-/** A chat's address has the names that its people have now. With the ids, the chat finds its draft after a move. */
+/** A chat's address has the names that its people have now. */
 const ChatLink = ({ ids }: { readonly ids: ReadonlyArray<string> }): ReactNode => {
   const words = useWords().write
   const { data: people, isError, refetch } = useQuery(peopleQuery(useApi(), ids))
   if (people === undefined) return isError && <Failed onRetry={() => void refetch()} />
-  const address = `${pathOfChat(namesAfterMove(people))}?people=${ids.join("-")}`
   // Without one of its people, it would be another chat.
-  return people.length === ids.length && <a className="button" href={address}>{words.continue}</a>
+  return people.length === ids.length && <a className="button" href={pathOfChat(people)}>{words.continue}</a>
 }
 
 const ContinueLink = ({ target }: { readonly target: string }): ReactNode => {
