@@ -14,7 +14,7 @@ import type { Server } from "./Server.ts"
 
 const settleMillisMax = 600_000
 
-const linkOf = ({ headers }: HotClient.Answer, relation: string): string | undefined => {
+export const linkOf = ({ headers }: HotClient.Answer, relation: string): string | undefined => {
   const link = headers.get("link")?.split(", ").find((one) => one.endsWith(`rel="${relation}"`))
   return link?.slice(link.indexOf("/api/"), link.indexOf(">"))
 }

@@ -41,16 +41,32 @@ const matches = (entry: string, pattern: string): boolean => {
   return path.endsWith("*") ? pattern.startsWith(path.slice(0, -1)) : pattern === path
 }
 
-export const problems = (settings: FrontSettings, requests: ReadonlySet<string>): ReadonlyArray<string> => {
+export interface Scope {
+  readonly notCalled: typeof notCalled
+  /** By default, the routes of all methods count. */
+  readonly method?: string
+  /** The files that the messages name. */
+  readonly story: string
+  readonly list: string
+}
+
+const hot: Scope = { notCalled, story: "test/hot/story/", list: "test/hot/Routes.ts" }
+
+export const problems = (
+  settings: FrontSettings,
+  requests: ReadonlySet<string>,
+  scope: Scope = hot
+): ReadonlyArray<string> => {
   const { api, pages } = FrontRoutes.make(settings, { files: ["/assets/:name"] })
-  const routes = new Map([...api, ...pages].map((one) => [`${one.method} ${one.pattern.replaceAll(":", "{")}`, one]))
+  const all = [...api, ...pages].filter(({ method }) => method === (scope.method ?? method))
+  const routes = new Map(all.map((one) => [`${one.method} ${one.pattern.replaceAll(":", "{")}`, one]))
   const find = makeFinder([...routes.keys()])
   for (const request of requests) routes.delete(find(request)!)
-  const [left, entries] = [[...routes.values()], Object.values(notCalled).join(" ").split(/\s+/)]
+  const [left, entries] = [[...routes.values()], Object.values(scope.notCalled).join(" ").split(/\s+/)]
   return [
     ...left.filter(({ pattern }) => !entries.some((entry) => matches(entry, pattern)))
-      .map(({ method, pattern }) => `Call ${method} ${pattern} in test/hot/story/, or list it in test/hot/Routes.ts`),
+      .map(({ method, pattern }) => `Call ${method} ${pattern} in ${scope.story}, or list it in ${scope.list}`),
     ...entries.filter((entry) => !left.some(({ pattern }) => matches(entry, pattern)))
-      .map((entry) => `Remove ${entry} from test/hot/Routes.ts`)
+      .map((entry) => `Remove ${entry} from ${scope.list}`)
   ]
 }
