@@ -223,8 +223,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     homePage: (reader: AccountId, query: HomeQuery): Stored<ReadonlyArray<Entry>> =>
       heavyRead(sql, "TimelineStore.homePage", homePage(reader, query)),
     /**
-     * Returns the oldest reposts of a post by the reader, and by the people whose reposts the reader follows. It starts from
-     * the follows, since a post can have any number of reposts.
+     * Returns the oldest reposts of a post by the reader, and by the people whose reposts the reader follows. A post can have
+     * any number of reposts, so it reads no more of them than the reader has follows. If there are more, it looks up each follow.
      */
     followedReposts: (reader: AccountId, post: bigint, limit: number): Stored<ReadonlyArray<PostId>> =>
       heavyRead(
@@ -232,8 +232,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         "TimelineStore.followedReposts",
         Effect.map(
           sql<{ id: PostId }>`
-            SELECT r.wrapper AS id FROM (
+            WITH followed AS MATERIALIZED (
               SELECT followee FROM follows WHERE follower = ${reader} AND active AND reblogs UNION ALL SELECT ${reader}
+            ), reposters AS MATERIALIZED (
+              SELECT account FROM reposts WHERE post_id = ANY(ARRAY[${post}::bigint])
+              ORDER BY post_id, wrapper DESC LIMIT (SELECT count(*) FROM followed)
+            )
+            SELECT r.wrapper AS id FROM (
+              SELECT followee FROM followed
+              WHERE (SELECT count(*) FROM reposters) = (SELECT count(*) FROM followed) OR followee IN (TABLE reposters) OFFSET 0
             ) f, (SELECT ${post}::bigint AS id) p,
               LATERAL ${sql.literal(uniqueLookup("reposts", { account: "f.followee", post_id: "p.id" }))} r
             ORDER BY r.wrapper LIMIT ${limit}`,

@@ -149,4 +149,25 @@ layer(Database.layer, { excludeTestServices: true })("with many sources", (it) =
       }),
     60_000
   )
+
+  it.effect("finds the followed reposts of a post among its reposts, unless it has more than the reader has follows", () =>
+    Effect.gen(function*() {
+      const [sql, timelines] = [yield* SqlClient.SqlClient, yield* TimelineStore]
+      const [reader, ...others] = yield* Database.crowd(601)
+      const [followed, strangers] = Arrays.splitAt(others, 300)
+      const idsOf = (people) => int8s(people.map(({ id }) => id))
+      yield* sql`
+        INSERT INTO follows (follower, followee, follower_no, followee_no, follower_shard, active)
+        SELECT ${reader.id}, id, ${reader.no}, no, 1, true FROM accounts WHERE id = ANY(${idsOf(followed)})`
+      const { id } = yield* Database.post(strangers[0])
+      const repost = (people) =>
+        sql`INSERT INTO reposts (account, post_id, wrapper) SELECT n, ${id}, n FROM unnest(${idsOf(people)}) n`
+      const wanted = [reader.id, followed[7].id]
+      yield* repost([reader, followed[7], strangers[0]])
+      const [found, lookups] = yield* Database.withLookups(["reposts"], timelines.followedReposts(reader.id, id, 5))
+      assert.deepStrictEqual(found, wanted)
+      assert.isBelow(lookups, 10)
+      yield* repost([...strangers.slice(1), ...yield* Database.crowd(10)])
+      assert.deepStrictEqual(yield* timelines.followedReposts(reader.id, id, 5), wanted)
+    }))
 })
