@@ -36,6 +36,11 @@ export const exceptions: ReadonlyArray<Exception> = [
     reason: "it passes the 5,000 follows that are older than all likes, and its groups have more senders"
   },
   {
+    read: /^v1\/timelines\/home\?activity_type\[]=swim/,
+    buffersMax: 13_000,
+    reason: "a rare type takes up to 16 reads of old pages of Home, and each of them reads all follows"
+  },
+  {
     read: /^v1\/timelines\/home\?since_id=\{yesterday}$/,
     buffersMax: 8_000,
     reason: "it needs four queries to get past the talker's answers, and each has a lookup for each followed hashtag"
