@@ -5,7 +5,7 @@ import { fewSourcesMax, rowsPerLookup } from "../timelines/SourcePages.ts"
 
 /**
  * Defines the CTE `posting`: the rows of the CTE `sources` whose `author` may have delivered a post from the id `floor`
- * up. It scans these posts: one for each source at most, or for many sources as many as the lookups would cost. If
+ * up. It scans at most as many posts as there are sources, or for many sources as many as the lookups would cost. If
  * there are more posts, it has all rows. `scanned` aggregates first, since on a large server the planner would estimate
  * a plain `IN (SELECT …)` as too large for a hash, and walk the posts for each source.
  */

@@ -13,9 +13,12 @@ import { beyond } from "./SourcePages.ts"
 /** Reads a page with hidden posts, the nearest entry first. A short page is the end. */
 type ReadAll = (query: PageQuery) => Sql<ReadonlyArray<Entry>>
 
-/** Each read takes `growth` times as many candidates as the one before it, up to `candidatesMax`. */
 const growth = 4
 const candidatesMax = 3_200
+
+/** A fifth more candidates than would fill the page at the last read's yield, or `growth` times as many without a yield. */
+const nextSize = (read: number, found: number, missing: number): number =>
+  Math.min(candidatesMax, found === 0 ? growth * read : Math.ceil(1.2 * missing * read / found))
 
 const firstVisible = (sql: SqlClient.SqlClient, to: ShownTo, candidates: ReadonlyArray<Entry>, limit: number) =>
   Effect.map(
@@ -34,9 +37,11 @@ const visible = Effect.fnUntraced(function*(
   const entries: Array<Entry> = []
   for (let next = { ...query, limit: 2 * query.limit };;) {
     const candidates = yield* readAll(next)
-    if (candidates.length > 0) entries.push(...yield* firstVisible(sql, to, candidates, query.limit - entries.length))
+    const found = candidates.length === 0 ? [] : yield* firstVisible(sql, to, candidates, query.limit - entries.length)
+    entries.push(...found)
     if (entries.length === query.limit || candidates.length < next.limit) return entries
-    next = beyond(query, candidates.at(-1)!.id, Math.min(growth * next.limit, candidatesMax))
+    const size = nextSize(candidates.length, found.length, query.limit - entries.length)
+    next = beyond(query, candidates.at(-1)!.id, Math.max(size, query.limit))
   }
 })
 

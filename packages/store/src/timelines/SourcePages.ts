@@ -30,7 +30,10 @@ export const fewSourcesMax = 255
  */
 export const rowsPerLookup = 10
 
-/** Each later round of lookups reads this many pages at most. So only one in as many sources can need another round. */
+/**
+ * A later round of lookups reads about this many pages, shared among the unfinished sources. With 4, less than a quarter
+ * of these sources can need another round.
+ */
 const pagesPerRound = 4
 
 /** The first scan costs this share of the lookups that it may save. It shows how common the sources' posts are. */
@@ -45,8 +48,9 @@ const sourcesCte = (
 
 /**
  * Reads in rounds, and keeps the nearest `limit` entries after each. The first round takes a few posts of each source.
- * Later rounds read on only in sources of which all `asked` posts were kept, and not beyond the kept entries. If there
- * are more than `sourcesMax` sources, it returns only a row whose id is null.
+ * Later rounds read on only in sources of which all `asked` posts were kept, and not beyond the kept entries. That count
+ * relies on `deliveredBy` having rows in only one of its parts. If there are more than `sourcesMax` sources, it returns
+ * only a row whose id is null.
  */
 const byLookups = (sql: SqlClient.SqlClient, sources: Sources, query: PageQuery, sourcesMax: number | null) => {
   const { above, below, upwards } = boundsOf(query)
