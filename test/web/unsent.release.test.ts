@@ -152,6 +152,7 @@ describe("a chat", () => {
     await follow(page, "Continue")
     await page.waitForURL(`**/@ann_east?people=${id}`)
     await holds(line(page), "A secret")
+    assert.hasAllKeys(await stored(page), [`rookery-draft:${person("marta").id}:chat=${id}`])
     await close()
   }, millisMax)
 
