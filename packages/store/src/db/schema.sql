@@ -2653,7 +2653,8 @@ CREATE TABLE sso_provider (
   client_secret text NOT NULL,
   admits_everybody boolean NOT NULL,
   required boolean,
-  client_since timestamp with time zone
+  client_since timestamp with time zone,
+  secret_since timestamp with time zone
 );
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_pkey PRIMARY KEY (single);
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_single_check CHECK (single);

@@ -34,6 +34,6 @@ export const logInTables: Tables = {
   sso_provider: {
     purpose: "The OpenID Connect provider.",
     bound: "fixed",
-    technical: "single name issuer client_id client_secret admits_everybody required client_since"
+    technical: "single name issuer client_id client_secret admits_everybody required client_since secret_since"
   }
 }

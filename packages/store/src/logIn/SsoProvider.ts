@@ -32,8 +32,8 @@ const setRequired = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, issuer
 
 const replace = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, provider: Settings | undefined, audit: AuditInfo) {
-    const [before] = yield* sql<Pick<Provider, "clientId" | "issuer">>`
-      SELECT issuer, client_id AS "clientId" FROM sso_provider FOR UPDATE`
+    const [before] = yield* sql<Pick<Provider, "clientId" | "clientSecret" | "issuer">>`
+      SELECT issuer, client_id AS "clientId", client_secret AS "clientSecret" FROM sso_provider FOR UPDATE`
     const isOther = before?.issuer !== provider?.issuer || before?.clientId !== provider?.clientId
     if (isOther) yield* setRequired(sql, null, audit)
     if (before !== undefined && before.issuer !== provider?.issuer) {
@@ -50,6 +50,11 @@ const replace = Effect.fnUntraced(
       ON CONFLICT (single) DO UPDATE SET name = excluded.name, issuer = excluded.issuer, client_id = excluded.client_id,
         client_secret = excluded.client_secret, admits_everybody = excluded.admits_everybody`
       if (isOther) yield* sql`UPDATE sso_provider SET client_since = now()`
+      else if (
+        provider.clientSecret !== (yield* Secrets.open(sql, Secrets.columns.clientSecret, before!.clientSecret))
+      ) {
+        yield* sql`UPDATE sso_provider SET secret_since = now()`
+      }
     }
     const value = provider === undefined ? "off" : `${provider.issuer}, admits_everybody = ${provider.admitsEverybody}`
     yield* ModerationLog.record(sql, audit, "change_settings", { subject: `sso = ${value}` })
@@ -71,6 +76,15 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
   isLinked: (account: AccountId): Sql<boolean> =>
     Effect.map(
       sql`SELECT 1 FROM accounts a WHERE a.id = ${account} AND ${sql.literal(isLinkedSql("a.id"))}`,
+      (rows) => rows.length > 0
+    ),
+  /** Whether the provider has accepted the account's identity since the client's secret was last changed. */
+  hasUsedSecret: (account: AccountId): Sql<boolean> =>
+    Effect.map(
+      sql`
+        SELECT FROM login_methods m JOIN sso_provider p ON p.issuer = m.name
+        WHERE m.account = ${account} AND m.kind = 'sso'
+          AND coalesce(m.used_at, m.created_at) >= coalesce(p.secret_since, '-infinity')`,
       (rows) => rows.length > 0
     ),
   /** Records that the provider has just accepted the account's identity. */

@@ -24,8 +24,15 @@ const authentications = (client: typeof Client, server: Client.ServerMetadata, p
   return [...new Set([encoded, plain])].map(basic)
 }
 
+/** OAuth's error code and the HTTP status. With a `WWW-Authenticate` header, the library has the code only in the challenge. */
+export const refusalOf = (thrown: unknown): { readonly code: string | undefined; readonly status: unknown } => {
+  const { cause, error, status } = thrown as Partial<Record<"cause" | "error" | "status", unknown>>
+  const [challenge] = Array.isArray(cause) ? cause as Array<Partial<Client.WWWAuthenticateChallenge>> : []
+  return { code: typeof error === "string" ? error : challenge?.parameters?.error, status }
+}
+
 const refusesClient = (error: unknown): boolean => {
-  const { error: code, status } = error as { readonly error?: unknown; readonly status?: unknown }
+  const { code, status } = refusalOf(error)
   return status === 401 || code === "invalid_client" || code === "unauthorized_client"
 }
 
@@ -91,7 +98,8 @@ export const exchange = async (
 
 /**
  * Sends a made-up code, and returns what the provider objects to (RFC 6749, 5.2). Keycloak refuses a secret with 401 and
- * `unauthorized_client`. With 400, that error is unclear, since Gitea also sends it for an unknown code.
+ * `unauthorized_client`. With 400, that error is unclear, since Gitea also sends it for an unknown code. So is a
+ * 401 without an error code.
  */
 export const objectionTo = async (
   client: typeof Client,
@@ -102,11 +110,11 @@ export const objectionTo = async (
   const madeUp = randomBytes(32).toString("base64url")
   const grant = { code: madeUp, code_verifier: madeUp, redirect_uri: redirectUri }
   for (const authentication of authentications(client, server, provider)) {
-    const { error, status }: { readonly error?: unknown; readonly status?: unknown } = await client
+    const { code, status } = await client
       .genericGrantRequest(configure(client, server, provider, authentication), "authorization_code", grant)
-      .then(() => ({}), (refusal: unknown) => refusal as object)
-    if (error === "invalid_grant") return "code"
-    if (error !== "invalid_client" && status !== 401) return "unclear"
+      .then(() => ({ code: undefined, status: 200 }), refusalOf)
+    if (code === "invalid_grant") return "code"
+    if (code !== "invalid_client" && !(code === "unauthorized_client" && status === 401)) return "unclear"
   }
   return "client"
 }

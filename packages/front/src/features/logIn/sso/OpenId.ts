@@ -32,13 +32,18 @@ export interface Person {
 
 /** Failures are texts for the log and for the owner. They contain no secret. */
 export interface OpenId {
-  /** Asks the provider for its addresses, and returns its issuer as it writes that. */
-  readonly discover: (provider: Provider) => Effect.Effect<string, string>
+  /** Asks the provider for its addresses, and for its issuer as it writes that. */
+  readonly discover: (provider: Provider) => Effect.Effect<Client.ServerMetadata, string>
   /**
    * Fails if the provider clearly refuses the client id or secret. Returns whether the provider is known to accept them.
-   * It is not if the provider looks at the code first, and so would not refuse a wrong secret either.
+   * It is not if the provider looks at the code first, and so would not refuse a wrong secret either. Finding that out
+   * costs a request with a wrong secret, so without `needsProof` every secret that is not refused counts as accepted.
    */
-  readonly checkClient: (provider: Provider) => Effect.Effect<boolean, string>
+  readonly checkClient: (
+    provider: Provider,
+    server: Client.ServerMetadata,
+    options: { readonly needsProof: boolean }
+  ) => Effect.Effect<boolean, string>
   readonly addressFor: (provider: Provider, attempt: Attempt) => Effect.Effect<string, string>
   /** Exchanges the code in the query with which the person came back. */
   readonly identify: (provider: Provider, attempt: Attempt, rawQuery: string) => Effect.Effect<Person, string>
@@ -55,9 +60,7 @@ const reasonMax = 300
 /** Takes only messages and OAuth's error code: other fields of the library's errors may contain tokens. */
 const reasonOf = (error: unknown): string => {
   if (!(error instanceof Error)) return "unknown error"
-  // A wrong client secret comes back as a challenge.
-  const [challenge] = Array.isArray(error.cause) ? error.cause as Array<Partial<Client.WWWAuthenticateChallenge>> : []
-  const code = "error" in error && typeof error.error === "string" ? error.error : challenge?.parameters?.error
+  const { code } = CodeExchange.refusalOf(error)
   const detail = code ?? (error.cause instanceof Error ? error.cause.message : undefined)
   const advice = code === "invalid_client" || code === "unauthorized_client"
     ? " (check the client id, and enter the secret again: it may have expired)"
@@ -103,20 +106,19 @@ export const make = (settings: { readonly publicUrl: string; readonly outgoing?:
   return {
     discover: (provider) =>
       call(
-        async (client) => (await Discovery.discover(client, provider)).issuer,
+        (client) => Discovery.discover(client, provider),
         (error) =>
           error instanceof Discovery.WrongIssuer
             ? error.message.slice(0, reasonMax)
             : `No OpenID provider answers at ${provider.issuer} (${reasonOf(error)}). ` +
               "Check the issuer, and that this server can reach it"
       ),
-    checkClient: Effect.fnUntraced(function*(provider) {
-      const server = yield* call((client) => Discovery.discover(client, provider))
+    checkClient: Effect.fnUntraced(function*(provider, server, { needsProof }) {
       const objectionTo = (clientSecret: string) =>
         call((client) => CodeExchange.objectionTo(client, server, { ...provider, clientSecret }, redirectUri))
       const objection = yield* objectionTo(provider.clientSecret)
       if (objection === "client") return yield* Effect.fail(clientRefused)
-      return objection === "code" && (yield* objectionTo(Secrets.mint())) === "client"
+      return !needsProof || (objection === "code" && (yield* objectionTo(Secrets.mint())) === "client")
     }),
     addressFor: (provider, { isFresh, nonce, state, verifier }) =>
       call(async (client, now) =>

@@ -111,14 +111,15 @@ const save = (deps: Needs): Route =>
       }
       const problem = problemOf(deps, provider)
       if (problem !== undefined) return yield* Effect.fail(invalid(`Validation failed: ${problem}`))
-      const exact = yield* Effect.mapError(
+      const server = yield* Effect.mapError(
         deps.openId.discover({ ...provider, isRequired: false }),
         (reason) => invalid(reason)
       )
-      const isOther = before?.issuer !== exact || before.clientId !== clientId
-      const after = { ...provider, issuer: exact, isRequired: false }
+      const isOther = before?.issuer !== server.issuer || before.clientId !== clientId
+      const after = { ...provider, issuer: server.issuer, isRequired: false }
+      const needsProof = before?.isRequired === true && !isOther
       const isSecretSafe = (!isOther && before.clientSecret === provider.clientSecret) ||
-        (yield* Effect.mapError(deps.openId.checkClient(after), (reason) => invalid(reason)))
+        (yield* Effect.mapError(deps.openId.checkClient(after, server, { needsProof }), (reason) => invalid(reason)))
       const audit = { by: me.id, reason: "" }
       if (before?.isRequired === true && (isOther || !isSecretSafe)) {
         if (input.ends_requirement !== true) return yield* Effect.fail(wouldEnd)
@@ -129,6 +130,9 @@ const save = (deps: Needs): Route =>
     }))
 
 const notLinked = withCode(invalid("Link your own account before you require single sign-on"), "link_required")
+const notTried = invalid(
+  "The provider cannot confirm the new secret. Log in through the provider once, and then require single sign-on"
+)
 
 /** Allowing passwords needs nothing of the provider, which may be the reason for it. */
 const setRequired = (deps: Needs): Route =>
@@ -138,7 +142,8 @@ const setRequired = (deps: Needs): Route =>
     fields: { required: "Whether log-in and sign-up by password are turned off" },
     answer: LogInSchemas.SingleSignOn,
     errors: {
-      422: "There is no provider, it does not answer or refuses the secret, or my own account is not linked to it",
+      422: "There is no provider, it does not answer or refuses the secret, or my own account is not linked to it. " +
+        "A new secret that it cannot confirm needs a log-in of mine first",
       503: "The server's upgrade is not finished"
     }
   }, (request, me) =>
@@ -153,10 +158,15 @@ const setRequired = (deps: Needs): Route =>
       if (!(yield* deps.oauth.isLinked(me.id))) {
         return yield* Effect.fail(notLinked)
       }
-      yield* Effect.mapError(
-        Effect.andThen(deps.openId.discover(provider), deps.openId.checkClient(provider)),
+      const needsProof = !(yield* deps.oauth.hasUsedSecret(me.id))
+      const isSecretSafe = yield* Effect.mapError(
+        Effect.flatMap(
+          deps.openId.discover(provider),
+          (server) => deps.openId.checkClient(provider, server, { needsProof })
+        ),
         (reason) => invalid(reason)
       )
+      if (!isSecretSafe) return yield* Effect.fail(notTried)
       yield* deps.oauth.requireProvider(provider.issuer, audit)
       return yield* shown(deps)
     }))

@@ -166,11 +166,43 @@ it.live("a secret that the provider refuses is neither saved nor required", () =
 it.live("a new secret that cannot be checked ends the requirement, if the owner agrees", () =>
   withFront((client) =>
     Effect.scoped(Effect.gen(function*() {
-      const { configure, link, require } = yield* setUp(client, models.entra)
+      const { configure, link, provider, require } = yield* setUp(client, models.entra)
       yield* Effect.andThen(link, require())
       assert.isTrue((yield* configure({ name: "Work" })).body.provider.required)
       assert.include((yield* configure({ client_secret: "mistyped" })).body.error, "ends_requirement")
       assert.isFalse((yield* configure({ client_secret: "mistyped", ends_requirement: true })).body.provider.required)
+      assert.match((yield* require()).body.error, /Log in through the provider/)
+      yield* configure()
+      assert.strictEqual(yield* (yield* signOn(client, provider, "olga")).who, "olga")
+      yield* configure({ name: "Office" })
+      assert.isTrue((yield* require()).body.provider.required)
+    })), { settings }))
+
+it.live("reads the error in a challenge, and takes a 401 without a known error as unclear", () =>
+  withFront((client) =>
+    Effect.scoped(Effect.gen(function*() {
+      const { configure, link, provider, require } = yield* setUp(client, models.gitlab)
+      yield* Effect.andThen(link, require())
+      assert.include((yield* configure({ client_secret: "mistyped" })).body.error, "refuses this client")
+      for (const unknownCodeStatus of [400, 401]) {
+        const secret = `gloas-${unknownCodeStatus}`
+        Object.assign(provider.model, { secret, unknownCodeStatus })
+        assert.isTrue((yield* configure({ client_secret: secret })).body.provider?.required, secret)
+      }
+      provider.model.clientRefusal = [401, ""]
+      assert.include((yield* configure({ client_secret: "mistyped" })).body.error, "ends_requirement")
+    })), { settings }))
+
+it.live("asks the provider no more than the decision needs", () =>
+  withFront((client) =>
+    Effect.scoped(Effect.gen(function*() {
+      const { link, provider, require } = yield* setUp(client, models.google)
+      const once = ["/.well-known/openid-configuration", "/token"]
+      assert.deepStrictEqual(provider.paths, once)
+      yield* link
+      provider.paths.length = 0
+      assert.isTrue((yield* require()).body.provider.required)
+      assert.deepStrictEqual(provider.paths, once)
     })), { settings }))
 
 it("reads issuers and claims", () => {
