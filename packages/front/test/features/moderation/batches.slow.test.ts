@@ -208,6 +208,36 @@ it.live("a batch offers only actions that reach somebody, and an idle repeat kee
     })
   ))
 
+it.live("the offer after a finished undo or deletion does not look up each account of the batch", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const { batches } = yield* SanctionStore
+      const adam = { by: BigInt((yield* Staff.member(client, sql, "adam", "admin")).id), role: "admin", reason: "" }
+      const unknown = Array.from({ length: 200 }, (_, i) => BigInt(i + 1))
+      const scans = Effect.map(
+        sql`SELECT (idx_scan + seq_scan)::int AS scans FROM pg_stat_xact_user_tables WHERE relname = 'sanctions'`,
+        ([row]) => row.scans
+      )
+      for (const action of ["undo", "delete"] as const) {
+        const { id } = yield* batches.create(
+          "suspend",
+          [BigInt((yield* client.signUp(`to_${action}`)).id), ...unknown],
+          adam
+        )
+        yield* batches.processSlice(1_000)
+        yield* Effect.andThen(batches.setAction(id, action, adam), batches.processSlice(1_000))
+        const batch = yield* batches.byId(id)
+        assert.include(batch, { action, changed: 1, processed: 201 })
+        const [before, offered, after] = yield* sql.withTransaction(
+          Effect.all([scans, batches.nextActions(batch, adam, [action]), scans])
+        )
+        assert.isEmpty(offered)
+        assert.isBelow(after - before, 10)
+      }
+    })
+  ))
+
 it.live("a sanction resolves all reports about its account only on request", () =>
   withFront((client) =>
     Effect.gen(function*() {

@@ -104,23 +104,30 @@ const isAllowed = (
 ): Statement.Fragment => sql`${sql.literal(`${hasRow("accounts", "id = who AND NOT gone")} AND ${isPerson("who")}`)}
     AND ${isInReach(sql, "who", member, action === "undo" ? Roles.mayLift : Roles.maySanction)}`
 
-/** Whether the batch still suspends somebody whom the member's action would reach. */
+/** Whether the batch still suspends somebody whom the member's action would reach. `among` says whom to look at. */
 export const wouldChange = (
   sql: SqlClient.SqlClient,
   batch: bigint,
   action: Batches.LaterAction,
-  member: StaffMember
-): Sql<boolean> =>
-  Effect.map(
+  member: StaffMember,
+  among: "all" | "staff"
+): Sql<boolean> => {
+  const candidates = among === "staff"
+    ? sql`SELECT account AS who FROM account_roles`
+    : sql`SELECT who FROM account_batches b, unnest(b.accounts) who WHERE b.id = ${batch}`
+  return Effect.map(
     sql`
       SELECT FROM (
-        SELECT who FROM account_batches b, unnest(b.accounts) who WHERE b.id = ${batch} AND EXISTS (
+        SELECT who FROM (${candidates}) candidates WHERE EXISTS (
           SELECT FROM sanctions s
-          WHERE account = who AND batch = b.id AND lifted_at IS NULL AND NOT ${sql.literal(isBeingDeleted)} OFFSET 0)
+          WHERE account = who AND batch = ${batch} AND lifted_at IS NULL AND NOT ${
+            sql.literal(isBeingDeleted)
+          } OFFSET 0)
         OFFSET 0
       ) suspended WHERE ${isAllowed(sql, action, member)} LIMIT 1`,
     (rows) => rows.length > 0
   )
+}
 
 /** Skips unknown accounts, groups, and roles that are out of reach. Returns the accounts that changed. */
 export const apply = (sql: SqlClient.SqlClient, slice: Slice): Sql<ReadonlyArray<AccountId>> =>

@@ -109,14 +109,21 @@ export const make = (sql: SqlClient.SqlClient) => {
       const isWanted = account === undefined ? sql`true` : sql`${account}::bigint = ANY(b.accounts)`
       return Effect.map(select(sql`${isWanted} AND ${pageBy(sql, "b.id", query)}`), (rows) => newestFirst(query, rows))
     },
-    /** The actions with which the member could change some account of the batch. */
-    nextActions: (batch: Batch, member: StaffMember): Sql<ReadonlyArray<Batches.LaterAction>> => {
+    /**
+     * The `permitted` actions with which the member could change some account of the batch. A finished undo or deletion
+     * has left only people suspended whose role was out of its reach, so a repeat is checked against the staff alone.
+     */
+    nextActions: (
+      batch: Batch,
+      member: StaffMember,
+      permitted: ReadonlyArray<Batches.LaterAction>
+    ): Sql<ReadonlyArray<Batches.LaterAction>> => {
       const isFinished = batch.processed === batch.size
       return Effect.filter(
-        Batches.laterActions.filter((next) => Batches.mayFollow(next, batch.action, isFinished)),
+        permitted.filter((next) => Batches.mayFollow(next, batch.action, isFinished)),
         (next) =>
           isFinished && (next !== batch.action || batch.changed < batch.size)
-            ? BatchActions.wouldChange(sql, batch.id, next, member)
+            ? BatchActions.wouldChange(sql, batch.id, next, member, next === batch.action ? "staff" : "all")
             : Effect.succeed(next !== batch.action)
       )
     },
@@ -149,7 +156,7 @@ export const make = (sql: SqlClient.SqlClient) => {
         const [batch] = yield* select(sql`b.id = ${id} FOR UPDATE OF b`)
         if (batch === undefined) return undefined
         if (!Batches.mayFollow(action, batch.action, batch.processed === batch.size)) return "Conflict" as const
-        if (action === batch.action && !(yield* BatchActions.wouldChange(sql, id, action, decider))) return batch
+        if (action === batch.action && !(yield* BatchActions.wouldChange(sql, id, action, decider, "all"))) return batch
         yield* sql`
           UPDATE account_batches SET revision = DEFAULT, action = ${action}, actor = ${decider.by}, role = ${decider.role}
           WHERE id = ${id}`

@@ -35,11 +35,13 @@ const entityOf = ({ actionAt, actionReason, by, byUsername, createdAt, createdBy
 
 const neededFor: Readonly<Record<Batches.LaterAction, Roles.Role>> = { undo: "moderator", delete: "admin" }
 
-const withNextActions = (deps: Needs, batch: Batch, reader: StaffMember) =>
-  Effect.map(
-    deps.sanctions.batches.nextActions(batch, reader),
-    (all) => ({ ...batch, next_actions: all.filter((next) => Roles.isAtLeast(reader.role, neededFor[next])) })
-  )
+const withNextActions = (deps: Needs, batch: Batch, reader: StaffMember) => {
+  const permitted = Batches.laterActions.filter((next) => Roles.isAtLeast(reader.role, neededFor[next]))
+  return Effect.map(deps.sanctions.batches.nextActions(batch, reader, permitted), (next) => ({
+    ...batch,
+    next_actions: next
+  }))
+}
 
 const answerOf = (deps: Needs, batch: Batch, reader: StaffMember) =>
   Effect.map(withNextActions(deps, batch, reader), (one) => Answer.json(entityOf(one)))
