@@ -60,6 +60,18 @@ it("an undo that skipped somebody is not offered again, and a deleted private po
   await close()
 })
 
+it("the overview lists only the reports that its count includes", async () => {
+  const reportAbout = (name: string) => callAs(site(), "omar", "POST", "reports", { account_id: idOf(name) })
+  const [ofMember, ofOwner] = [await reportAbout("sam"), await reportAbout("ada")]
+  await runSql(site(), (sql) => sql`
+    INSERT INTO account_roles VALUES (${idOf("ada")}, 'owner'), (${idOf("lena")}, 'moderator') ON CONFLICT DO NOTHING`)
+  const { close, page } = await visitAs(site(), "lena", "/admin")
+  const linkTo = (id: string) => page.locator(`.admin-block a[href="/admin/reports/${id}"]`)
+  await linkTo(ofMember.id).first().waitFor({ state: "attached" })
+  assert.strictEqual(await linkTo(ofOwner.id).count(), 0)
+  await close()
+})
+
 it("a founder is warned that her join link ends with her role, and the new owner is told", async () => {
   const json = { username: "choir", display_name: "Choir", visibility: "public", joining: "open" }
   const { id } = await callAs(site(), "marta", "POST", "../x/groups", json)

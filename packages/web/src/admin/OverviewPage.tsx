@@ -80,6 +80,7 @@ const Overview = (): ReactNode => {
   const call = useAdmin()
   const own = useOwnAccount().data
   const reports = useInfiniteQuery({ ...reportsQuery(call, { resolved: false }), staleTime: 0 }).data?.pages[0]?.items
+    .filter(({ mayAct }) => mayAct)
   // The log's own list stops reloading once it has many pages.
   const log = logQuery(call)
   const entries = useInfiniteQuery({ ...log, queryKey: [...log.queryKey, "latest"], staleTime: 0 }).data?.pages[0]

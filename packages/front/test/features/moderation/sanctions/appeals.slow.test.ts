@@ -74,7 +74,7 @@ it.live("the kept text has the options of a poll, and the descriptions of attach
     })
   ))
 
-it.live("the badge and the bell count only the appeals and reports that the reader may decide", () =>
+it.live("the badges count only the appeals and reports that the reader may decide, and the bell only such appeals", () =>
   withFront((client) =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
@@ -90,6 +90,7 @@ it.live("the badge and the bell count only the appeals and reports that the read
       }
       for (const [reader, appeals, reports] of [[olga, 4, 4], [adam, 3, 3], [mona, 1, 2]] as const) {
         assert.include(yield* reader.get("/api/x/admin/overview"), { appeals, reports })
+        assert.deepStrictEqual(yield* reader.get("/api/x/admin/reports/count"), { count: reports })
         assert.lengthOf(yield* reader.get("/api/v1/notifications?types[]=admin.appeal"), appeals)
       }
     })
