@@ -26,9 +26,14 @@ export const exceptions: ReadonlyArray<Exception> = [
     reason: "it counts 1,000 groups of eight likes, and checks each group. The light viewer has 20 groups"
   },
   {
-    read: /unread_count\?limit=1000/,
+    read: /^v2\/notifications\/unread_count\?limit=1000$/,
     buffersMax: 36_000,
-    reason: "it checks each of the 1,000 notifications or groups that it counts. The light viewer has under 200"
+    reason: "it checks each of the 1,000 groups that it counts. The light viewer has under 200 notifications"
+  },
+  {
+    read: /^v1\/notifications\/unread_count\?limit=1000/,
+    buffersMax: 21_000,
+    reason: "the same, for 1,000 notifications"
   },
   {
     read: /^v2\/notifications\?min_id=1&types\[]=favourite$/,

@@ -22,7 +22,7 @@ const aroundRounds = <E, R>(name: string, round: Effect.Effect<unknown, E, R>): 
   // An actor runs the statements of the check of Home, so they would get no mark.
   if (name === "home-check") return Effect.void
   // These jobs work only for open streams, and are part of their cost.
-  return name.startsWith("stream-") ? round : Effect.provideService(round, Statement.CurrentTransformer, marked)
+  return name.includes("stream") ? round : Effect.provideService(round, Statement.CurrentTransformer, marked)
 }
 
 const running = `SELECT FROM pg_stat_activity WHERE datname = current_database() AND backend_type = 'client backend'
