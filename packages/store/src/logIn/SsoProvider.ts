@@ -78,13 +78,13 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
       sql`SELECT 1 FROM accounts a WHERE a.id = ${account} AND ${sql.literal(isLinkedSql("a.id"))}`,
       (rows) => rows.length > 0
     ),
-  /** Whether the provider has accepted the account's identity since the client's secret was last changed. */
+  /** Whether the provider has accepted the account's identity with the present secret, within an hour. Secrets expire. */
   hasUsedSecret: (account: AccountId): Sql<boolean> =>
     Effect.map(
       sql`
         SELECT FROM login_methods m JOIN sso_provider p ON p.issuer = m.name
         WHERE m.account = ${account} AND m.kind = 'sso'
-          AND coalesce(m.used_at, m.created_at) >= coalesce(p.secret_since, '-infinity')`,
+          AND coalesce(m.used_at, m.created_at) >= greatest(p.secret_since, now() - interval '1 hour')`,
       (rows) => rows.length > 0
     ),
   /** Records that the provider has just accepted the account's identity. */

@@ -96,6 +96,12 @@ export const exchange = async (
   throw firstRefusal
 }
 
+/** The library reads no body beside a challenge, and the challenge of HTTP Basic has no error code. */
+const fetchWithoutChallenge: Client.CustomFetch = async (url, options) => {
+  const { body, headers, status } = await providerFetch(url, options)
+  return new Response(body, { status, headers: [...headers].filter(([name]) => name !== "www-authenticate") })
+}
+
 /**
  * Sends a made-up code, and returns what the provider objects to (RFC 6749, 5.2). Keycloak refuses a secret with 401 and
  * `unauthorized_client`. With 400, that error is unclear, since Gitea also sends it for an unknown code. So is a
@@ -110,8 +116,9 @@ export const objectionTo = async (
   const madeUp = randomBytes(32).toString("base64url")
   const grant = { code: madeUp, code_verifier: madeUp, redirect_uri: redirectUri }
   for (const authentication of authentications(client, server, provider)) {
-    const { code, status } = await client
-      .genericGrantRequest(configure(client, server, provider, authentication), "authorization_code", grant)
+    const configuration = configure(client, server, provider, authentication)
+    configuration[client.customFetch] = fetchWithoutChallenge
+    const { code, status } = await client.genericGrantRequest(configuration, "authorization_code", grant)
       .then(() => ({ code: undefined, status: 200 }), refusalOf)
     if (code === "invalid_grant") return "code"
     if (code !== "invalid_client" && !(code === "unauthorized_client" && status === 401)) return "unclear"

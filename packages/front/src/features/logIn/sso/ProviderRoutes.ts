@@ -131,7 +131,7 @@ const save = (deps: Needs): Route =>
 
 const notLinked = withCode(invalid("Link your own account before you require single sign-on"), "link_required")
 const notTried = invalid(
-  "The provider cannot confirm the new secret. Log in through the provider once, and then require single sign-on"
+  "The provider cannot confirm the secret. Log in through the provider in a private window, and then try again"
 )
 
 /** Allowing passwords needs nothing of the provider, which may be the reason for it. */
@@ -143,7 +143,7 @@ const setRequired = (deps: Needs): Route =>
     answer: LogInSchemas.SingleSignOn,
     errors: {
       422: "There is no provider, it does not answer or refuses the secret, or my own account is not linked to it. " +
-        "A new secret that it cannot confirm needs a log-in of mine first",
+        "If it cannot confirm the secret, I must have logged in with that secret within the last hour",
       503: "The server's upgrade is not finished"
     }
   }, (request, me) =>

@@ -176,14 +176,24 @@ it.live("a new secret that cannot be checked ends the requirement, if the owner 
       assert.strictEqual(yield* (yield* signOn(client, provider, "olga")).who, "olga")
       yield* configure({ name: "Office" })
       assert.isTrue((yield* require()).body.provider.required)
+
+      // The secret may have expired since that log-in.
+      const sql = yield* SqlClient.SqlClient
+      yield* require(false)
+      yield* sql`UPDATE sso_provider SET secret_since = NULL, client_since = NULL`
+      yield* sql`UPDATE login_methods SET used_at = now() - interval '61 minutes'`
+      assert.match((yield* require()).body.error, /Log in through the provider/)
     })), { settings }))
 
-it.live("reads the error in a challenge, and takes a 401 without a known error as unclear", () =>
+it.live("reads the error beside a challenge, and takes a 401 without a known error as unclear", () =>
   withFront((client) =>
     Effect.scoped(Effect.gen(function*() {
       const { configure, link, provider, require } = yield* setUp(client, models.gitlab)
       yield* Effect.andThen(link, require())
-      assert.include((yield* configure({ client_secret: "mistyped" })).body.error, "refuses this client")
+      for (const challengeFor of [() => 'Basic realm="provider"', provider.model.challengeFor]) {
+        Object.assign(provider.model, { challengeFor })
+        assert.include((yield* configure({ client_secret: "mistyped" })).body.error, "refuses this client")
+      }
       for (const unknownCodeStatus of [400, 401]) {
         const secret = `gloas-${unknownCodeStatus}`
         Object.assign(provider.model, { secret, unknownCodeStatus })
