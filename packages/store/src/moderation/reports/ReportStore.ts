@@ -109,8 +109,8 @@ export const make = (sql: SqlClient.SqlClient) => {
       ),
     reportsByIds: (ids: ReadonlyArray<bigint>): Stored<ReadonlyArray<Report>> =>
       operation("ReportStore.reportsByIds", byIds(ids)),
-    /** Counts the open reports that the reader may resolve, up to 10,000. */
-    openReportCount: (reader: AccountId, role: Roles.Role): Stored<number> =>
+    /** Counts the open reports that are not about the reader, up to 10,000. With a role, only those that it may resolve. */
+    openReportCount: (reader: AccountId, role?: Roles.Role): Stored<number> =>
       operation(
         "ReportStore.openReportCount",
         Effect.map(
@@ -118,7 +118,7 @@ export const make = (sql: SqlClient.SqlClient) => {
             SELECT count(*)::int AS count
             FROM (SELECT FROM reports r WHERE ${
               matches({ reader, resolved: false, reporter: undefined, target: undefined })
-            } AND ${isInReach(sql, "r.target", { by: reader, role }, Roles.mayActOn)}
+            } AND ${role === undefined ? sql`true` : isInReach(sql, "r.target", { by: reader, role }, Roles.mayActOn)}
             LIMIT ${countedMax}) r`,
           ([row]) => row!.count
         )

@@ -25,9 +25,9 @@ const decodeNote = Input.decoder(Schema.Struct({ text: Input.Text }))
 
 const count = (deps: Needs) =>
   moderating(deps, "GET", "reports/count", "admin:read:reports", {
-    summary: "The number of open reports that I may resolve",
+    summary: "The number of open reports in my list. The overview counts only those that I may resolve",
     answer: Output.object({ count: Output.Count })
-  }, (_, me, role) => Effect.map(deps.moderation.openReportCount(me.id, role), (open) => Answer.json({ count: open })))
+  }, (_, me) => Effect.map(deps.moderation.openReportCount(me.id), (open) => Answer.json({ count: open })))
 
 const resolveMany = (deps: Needs) =>
   moderating(deps, "POST", "reports/resolve", "admin:write:reports", {

@@ -90,7 +90,6 @@ it.live("the badges count only the appeals and reports that the reader may decid
       }
       for (const [reader, appeals, reports] of [[olga, 4, 4], [adam, 3, 3], [mona, 1, 2]] as const) {
         assert.include(yield* reader.get("/api/x/admin/overview"), { appeals, reports })
-        assert.deepStrictEqual(yield* reader.get("/api/x/admin/reports/count"), { count: reports })
         assert.lengthOf(yield* reader.get("/api/v1/notifications?types[]=admin.appeal"), appeals)
       }
     })
