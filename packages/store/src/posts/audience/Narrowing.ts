@@ -51,11 +51,12 @@ const formerTags = `ARRAY(
 /**
  * CTEs that narrow the posts of the CTE `wanted` (`id`, `visibility`, `quiet_version`, `is_quiet`), as far as they are
  * wider. `changed` has these posts, with the earlier visibility as `former`. `version` is SQL for the new version of `p`.
+ * Without `IS TRUE`, the planner takes the conditions on `p` for rare, and reads all posts to find those that meet them.
  */
 export const narrowRows = (sql: SqlClient.SqlClient, version: string): Statement.Fragment => sql.literal(`
   locked AS MATERIALIZED (
     SELECT w.*, p.visibility AS former, p.mentions FROM wanted w JOIN posts p ON ${unprunedMatch("p.id", "w.id")}
-    WHERE ${isWiderThan("w.visibility")} ORDER BY p.id FOR UPDATE OF p
+    WHERE ${isWiderThan("w.visibility")} IS TRUE ORDER BY p.id FOR UPDATE OF p
   ), changed AS (
     UPDATE posts p SET visibility = w.visibility, version = ${version}, parts = ${newParts},
       mentions = CASE WHEN NOT ${isOnlyMe} THEN p.mentions END

@@ -6,7 +6,7 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Narrowing from "@rookery/domain/posts/Narrowing"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { operations, type Sql } from "../../db/Statement.ts"
+import { int8s, operations, type Sql } from "../../db/Statement.ts"
 import { isWiderThan, narrow } from "./Narrowing.ts"
 
 export interface Progress {
@@ -32,16 +32,21 @@ const columns = `visibility, below IS NOT NULL AS "isRunning", changed, coalesce
 const progressOf = ({ visibility, ...rest }: Row): Progress => ({ ...rest, target: Narrowing.targetOf(visibility)! })
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  // With a plain `author =` and an order by id alone, the planner may walk everybody's posts by the primary key.
+  const postsOf = (account: AccountId) =>
+    sql`FROM posts p WHERE p.author = ANY(${int8s([account])}) AND p.deleted_at IS NULL`
+  const newestFirst = sql.literal("ORDER BY p.author, p.id DESC")
+
   const step = Effect.fnUntraced(function*(postsMax: number) {
     const [running] = yield* sql<Running>`
       SELECT account, visibility, below FROM past_limits WHERE below IS NOT NULL ORDER BY served_at LIMIT 1 FOR UPDATE`
     if (running === undefined) return undefined
     const { account, below, visibility } = running
-    const left = sql`FROM posts p WHERE p.author = ${account} AND p.deleted_at IS NULL AND p.id < ${below}`
+    const left = sql`${postsOf(account)} AND p.id < ${below}`
     const isWider = sql.literal(isWiderThan(String(visibility)))
     yield* sql`UPDATE past_limits SET total = (SELECT count(*) ${left} AND ${isWider}) WHERE account = ${account} AND total IS NULL`
     const page = yield* sql<{ id: PostId; isWider: boolean }>`
-      SELECT p.id, ${isWider} AS "isWider" ${left} ORDER BY p.id DESC LIMIT ${postsMax}`
+      SELECT p.id, ${isWider} AS "isWider" ${left} ${newestFirst} LIMIT ${postsMax}`
     const ids = page.filter((post) => post.isWider).map(({ id }) => id)
     const changed = ids.length === 0 ? [] : yield* narrow(sql, account, ids, Narrowing.targetOf(visibility)!, true)
     yield* sql`
@@ -56,8 +61,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.map(
         sql<Row>`
           INSERT INTO past_limits AS l (account, visibility, below)
-          SELECT ${account}, ${Narrowing.numberOf(target)}, coalesce(max(id) + 1, 0)
-          FROM posts WHERE author = ${account} AND deleted_at IS NULL
+          VALUES (${account}, ${Narrowing.numberOf(target)},
+            coalesce((SELECT p.id + 1 ${postsOf(account)} ${newestFirst} LIMIT 1), 0))
           ON CONFLICT (account) DO UPDATE SET below = excluded.below, changed = 0, total = NULL,
             visibility = greatest(excluded.visibility, CASE WHEN l.below IS NOT NULL THEN l.visibility END)
           RETURNING ${sql.literal(columns)}`,
