@@ -16,7 +16,7 @@ import { growth, growthEight, growthLarge, growthTwo, growthWarm } from "./Growt
 import { clients, loneWrites, million, web } from "./OneProcess.ts"
 import { peak, peakClients } from "./Peak.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
-import { splitLoad, splitPause, splitSweep } from "./Split.ts"
+import { splitLoad, splitSweep } from "./Split.ts"
 import { stars } from "./Stars.ts"
 import { surge } from "./Surge.ts"
 
@@ -213,7 +213,6 @@ export const runs = {
   growthEight,
   growth,
   growthLarge,
-  splitPause,
   splitSweep,
   splitLoad,
   cells,

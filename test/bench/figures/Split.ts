@@ -6,25 +6,6 @@ type Sweep = NonNullable<SplitData["sweep"]>
 
 const section = "A split"
 
-export const splitPause = {
-  section,
-  method: "A server with the data of [a million people](#a-million-people) is split onto a standby, while 16 members " +
-    "post once a second. Both halves run on the same machine.",
-  command: "split --parts pause",
-  trial: "split --parts pause --people 3000",
-  seconds: 300,
-  loadingSeconds: 600,
-  keptIn: "split",
-  figures: {
-    pause: {
-      what: "longest time in which a member could not post",
-      unit: unit("s"),
-      of: ({ pause }) => pause!.pauseSeconds
-    },
-    lost: { what: "acknowledged posts that were lost", unit: unit(), of: ({ pause }) => pause!.lost }
-  }
-} satisfies Run<SplitData>
-
 const ofHalf = (what: string, as: Unit, of: (half: Sweep["halves"][number]) => number): Figure<SplitData> => ({
   what,
   unit: as,
@@ -33,12 +14,21 @@ const ofHalf = (what: string, as: Unit, of: (half: Sweep["halves"][number]) => n
 
 export const splitSweep = {
   section,
-  method:
-    "The sweep and the sizes are measured with 100,000 people, whose follows are half of the data. All figures of a half are those of the half where they are higher.",
+  method: "A server with the data of [a million people](#a-million-people) is split onto a standby, while 16 members " +
+    "post once a second. Both halves run on the same machine. All figures of a half are those of the half where " +
+    "they are higher.",
   command: "split --parts sweep",
   trial: "split --parts sweep --people 3000",
-  seconds: 900,
+  seconds: 4_000,
+  loadingSeconds: 600,
+  keptIn: "split",
   figures: {
+    pause: {
+      what: "longest time in which a member could not post",
+      unit: unit("s"),
+      of: ({ sweep }) => sweep!.pauseSeconds
+    },
+    lost: { what: "acknowledged posts that were lost", unit: unit(), of: ({ sweep }) => sweep!.lost },
     sweep: { what: "duration of the sweep", unit: unit("minutes"), of: ({ sweep }) => sweep!.sweepSeconds / 60 },
     wal: ofHalf("WAL of a half during its sweep", unit("MB"), ({ sweepWalBytes }) => sweepWalBytes / 1e6),
     whole: {

@@ -58,13 +58,9 @@ const loadTable = ({ halves, whole }: NonNullable<SplitData["load"]>): Table => 
 const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const { more, scale, seconds, seed } = options
   const parts = partsOf(options, ["pause", "sweep", "load"])
-  const planOf = (people: number, keep?: string): Pause.Plan => ({
-    people: Math.round(scale * whole(options, "people", people)),
-    seed,
-    keep
-  })
-  const pause = parts.includes("pause") ? yield* Pause.measurePause(planOf(1_000_000, more.get("keep"))) : undefined
-  const sweep = parts.includes("sweep") ? yield* Pause.measureSweep(planOf(100_000)) : undefined
+  const plan = { people: Math.round(scale * whole(options, "people", 1_000_000)), seed, keep: more.get("keep") }
+  const pause = parts.includes("pause") ? yield* Pause.measurePause(plan) : undefined
+  const sweep = parts.includes("sweep") ? yield* Pause.measureSweep(plan) : undefined
   const load = parts.includes("load") ? yield* HalfLoad.measure({ ...warm, seconds, seed }) : undefined
   const splits = [pause, sweep].filter((one) => one !== undefined)
   return {
@@ -92,8 +88,8 @@ export const split: Bench = {
   about: "the pause and the sweep of `rookery datacenters split`, and the size and load of each half",
   options: {
     parts: "parts to run, separated by commas: pause, sweep, load (all)",
-    people: "people of the parts pause (1,000,000 × scale) and sweep (100,000 × scale)",
-    keep: "folder that keeps the loaded database of the part pause for later runs"
+    people: "people of the parts pause and sweep (1,000,000 × scale)",
+    keep: "folder that keeps the loaded database of those parts for later runs"
   },
   run
 }
