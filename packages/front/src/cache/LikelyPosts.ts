@@ -6,6 +6,7 @@
  * (`SideLoads.ts`).
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 
 export interface LikelyPosts {
   readonly add: (id: bigint) => void
@@ -23,8 +24,7 @@ export const make = (): LikelyPosts => {
   const remembered = new Set<bigint>()
   return {
     add: (id) => {
-      if (Snowflake.millisOf(id) < Date.now() - ageMillisMax) return
-      if (remembered.add(id).size > rememberedMax) remembered.delete(remembered.values().next().value!)
+      if (Snowflake.millisOf(id) >= Date.now() - ageMillisMax) RecentKeys.isRepeat(remembered, id, rememberedMax)
     },
     take: (isWanted) => {
       const taken: Array<bigint> = []
