@@ -3,11 +3,14 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 import { texts } from "../db/Statement.ts"
+import type { AuditInfo } from "./ModerationLog.ts"
 
 export interface StaffMember {
   readonly by: AccountId
   readonly role: Roles.Role
 }
+
+export type Decider = AuditInfo & StaffMember
 
 type Rule = (actor: Roles.Role, target: Roles.Role) => boolean
 

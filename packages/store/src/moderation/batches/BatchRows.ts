@@ -10,7 +10,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../../db/Statement.ts"
 import * as ModerationLog from "../ModerationLog.ts"
-import type { StaffMember } from "../RoleSql.ts"
+import type { Decider, StaffMember } from "../RoleSql.ts"
 import * as BatchActions from "./BatchActions.ts"
 
 export interface Batch {
@@ -39,8 +39,6 @@ export interface RejectedApplicant {
 }
 
 type Progress = Pick<Batch, "changed" | "processed"> & { readonly revision: bigint }
-
-type Decider = ModerationLog.AuditInfo & StaffMember
 
 /** Keeps the row within the size limit of replication. The log has the whole reason. */
 const reasonCodePointsMax = 1_000

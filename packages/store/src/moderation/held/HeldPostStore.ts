@@ -9,7 +9,7 @@ import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
 import { operations, type Sql, texts } from "../../db/Statement.ts"
 import * as ScheduledPostStore from "../../posts/ScheduledPostStore.ts"
 import * as ModerationLog from "../ModerationLog.ts"
-import { isInReach, type StaffMember } from "../RoleSql.ts"
+import { type Decider, isInReach, type StaffMember } from "../RoleSql.ts"
 import { isQueued } from "./HeldPosts.ts"
 
 export type { StaffMember }
@@ -25,8 +25,6 @@ export interface HeldPost extends QueueEntry {
 }
 
 export type Decision = "approved" | "rejected"
-
-type Decider = ModerationLog.AuditInfo & StaffMember
 
 interface Row {
   readonly scheduledId: bigint
