@@ -27,6 +27,11 @@ it.live("followees show their presence to those whom they hear, the latest follo
     const wanted = [mutedOnce, remote, plain, mutesPosts].map(({ id, no, shard }) => ({ id, no, shard }))
     assert.deepStrictEqual(yield* store.followeesShowingPresence(viewer.id, 10), wanted)
     assert.deepStrictEqual(yield* store.followeesShowingPresence(viewer.id, 2), wanted.slice(0, 2))
+    // The statement has its own form of the function `hears`.
+    const hearing = yield* sql`
+      SELECT account FROM presence_shown JOIN follows ON follower = ${viewer.id} AND followee = account AND active
+      WHERE hears(account, ${viewer.id}) AND account <> ${suspended.id}`
+    assert.sameMembers(hearing.map(({ account }) => account), [mutedOnce.id, plain.id, mutesPosts.id])
     yield* suspend(viewer)
     assert.deepStrictEqual(yield* store.followeesShowingPresence(viewer.id, 10), [wanted[1]])
   }).pipe(Effect.provide(makeLayer())))
