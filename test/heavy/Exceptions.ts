@@ -1,4 +1,4 @@
-/** The reads that may cost the heavy viewer more than the usual limit. */
+/** The requests that may cost the heavy viewer more than the usual limit. */
 
 export interface Exception {
   /** Matches the name of a row in the table. */
@@ -36,9 +36,19 @@ export const exceptions: ReadonlyArray<Exception> = [
     reason: "the same, for 1,000 notifications"
   },
   {
-    read: /^v2\/notifications\?min_id=1&types\[]=favourite$/,
-    buffersMax: 8_000,
-    reason: "it passes the 5,000 follows that are older than all likes, and its groups have more senders"
+    read: /^v[12]\/notifications\?min_id=1&types\[]=favourite(, next page)?$/,
+    buffersMax: 12_000,
+    reason: "it passes the 7,000 follows and requests that are older than all likes, and its groups have more senders"
+  },
+  {
+    read: /^x\/conversations\/requests$/,
+    buffersMax: 22_000,
+    reason: "no index tells which of the 2,000 requests hold a message, so it reads the post of each"
+  },
+  {
+    read: /^PUT x\/safety_mode/,
+    buffersMax: 22_000,
+    reason: "it looks for strangers among the newest 20,000 unread notifications"
   },
   {
     read: /^v1\/timelines\/home\?activity_type\[]=swim/,

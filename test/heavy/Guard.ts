@@ -1,14 +1,16 @@
-/** Makes each read as the heavy and as the light viewer, and records what it costs. */
+/** Makes each read and the usual writes as the heavy and as the light viewer, and records what it costs. */
 import type { Names, Viewer } from "@rookery/testkit/heavy/Names"
 import * as HotClient from "@rookery/testkit/hot/HotClient"
 import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
+import type { Json } from "../datacenters/everyRoute/Answers.ts"
 import { linkOf } from "../hot/Cast.ts"
 import * as Routes from "../hot/Routes.ts"
 import type { Meter } from "./Meter.ts"
 import * as Reads from "./Reads.ts"
 import * as Subjects from "./Subjects.ts"
 import * as Table from "./Table.ts"
+import { writes } from "./Writes.ts"
 
 type Action = () => Promise<unknown>
 
@@ -62,6 +64,24 @@ const make = async (meter: Meter, names: Names) => {
     }
   }
 
+  /** Makes all steps twice, and returns the calls of each step. */
+  const writeAs = async (viewer: Viewer, steps: ReadonlyArray<string>): Promise<ReadonlyArray<Table.Calls>> => {
+    const calls: Array<Table.Call> = []
+    for (const step of [...steps, ...steps]) {
+      calls.push(
+        await call(async () => {
+          const { body }: Json = await HotClient.send(meter.url, viewer, fill(viewer, step))
+          subjects.get(viewer)!["previous"] = body.id
+        })
+      )
+    }
+    return steps.map((_, i) => [calls[i]!, calls[steps.length + i]!])
+  }
+  const write = async (steps: ReadonlyArray<string>): Promise<void> => {
+    const [light, heavy] = [await writeAs(names.light, steps), await writeAs(names.heavy, steps)]
+    rows.push(...steps.map((read, i) => ({ read, light: light[i]!, heavy: heavy[i]! })))
+  }
+
   let sent = 0
   /** Returns the costs of opening the stream, and of a post that is written and delivered to it. */
   const listen = async (viewer: Viewer, path: string, parameters: string) => {
@@ -102,17 +122,18 @@ const make = async (meter: Meter, names: Names) => {
     await meter.query(`INSERT INTO group_roles VALUES (${names.group(0).id}, ${viewer.id}, 'moderator')`)
     await untilSuccess(() => HotClient.send(meter.url, viewer, "GET x/admin/settings"))
   }
-  return { rows, requests, read, stream, promote }
+  return { rows, requests, read, stream, write, promote }
 }
 
 export const play = async (meter: Meter, names: Names, isWanted: (path: string) => boolean = () => true) => {
-  const { promote, read, requests, rows, stream } = await make(meter, names)
+  const { promote, read, requests, rows, stream, write } = await make(meter, names)
   // A ranking has a short deadline, which it misses until the runner has loaded the recent engagement.
   await untilSuccess(() =>
     HotClient.send(meter.url, names.owner, `GET x/timelines/for-you/explain?status_id=${names.answerIds.at(0)}`)
   )
   for (const path of Reads.ofMembers.filter(isWanted)) await read(path)
   for (const [path, parameters] of Object.entries(Reads.streams)) if (isWanted(path)) await stream(path, parameters)
+  for (const steps of writes) if (steps.some(isWanted)) await write(steps)
   for (const viewer of [names.light, names.heavy]) await promote(viewer)
   for (const path of Reads.ofStaff.filter(isWanted)) await read(path)
   // Only the posts after a member's joining count as unread.

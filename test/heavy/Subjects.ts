@@ -1,4 +1,4 @@
-/** The values of the names in braces in `Reads.ts`, for one viewer. */
+/** The values of the names in braces in `Reads.ts` and `Writes.ts`, for one viewer. */
 import type { Names, Viewer } from "@rookery/testkit/heavy/Names"
 import { plainPostsOf } from "@rookery/testkit/heavy/Story"
 import * as HotClient from "@rookery/testkit/hot/HotClient"
@@ -24,6 +24,7 @@ export const make = async ({ query, url }: Meter, names: Names, viewer: Viewer):
   })
   const [like]: Json = await query(`SELECT id::text, group_key FROM notifications
     WHERE account = ${viewer.id} AND object = ${ownPost} AND group_key LIKE 'favourite%' LIMIT 1`)
+  const [chat] = await call("GET v1/conversations")
   return {
     me: viewer.id,
     username: viewer.username,
@@ -35,6 +36,7 @@ export const make = async ({ query, url }: Meter, names: Names, viewer: Viewer):
     group: names.group(1).id,
     ownPost,
     poll: poll.id,
+    chat: chat.id,
     question: names.answerIds.at(0),
     answer: names.answerIds.at(1),
     yesterday: names.daysAgo(1),

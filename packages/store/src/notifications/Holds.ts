@@ -29,7 +29,7 @@ export const lacksMessage = `(n.kind = ${mention} AND NOT n.discarded AND NOT n.
 export const holdsMessage = `(n.filtered AND ${lacksMessage})`
 
 /** Clearing notifications or muting a thread hides no message in a conversation, so it hides no held message either. */
-export const isWaitingMessage = `${holdsMessage} AND hears(n.account, n.from_account)`
+export const isWaitingMessage = `CASE WHEN ${holdsMessage} THEN hears(n.account, n.from_account) ELSE false END`
 
 /** No request lists the message of a blocked or suspended sender, so it expires with its notification. */
 export const awaitsDecision = `(${holdsMessage}

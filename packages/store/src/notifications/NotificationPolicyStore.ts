@@ -73,7 +73,7 @@ const isWaiting = `CASE WHEN ${Holds.holdsMessage} THEN hears(n.account, n.from_
 /** Selects the notifications that the request `r` holds back, without those that the database knows to be hidden. */
 const heldBy = (sql: SqlClient.SqlClient, account: AccountId, which = isWaiting): Statement.Fragment => sql`
     SELECT n.* FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered
-      AND ${sql.literal(which)} AND ${hasVisiblePost(sql, { viewer: account, context: "named" })}`
+      AND CASE WHEN ${sql.literal(which)} THEN ${hasVisiblePost(sql, { viewer: account, context: "named" })} END`
 
 /** Condition for `notification_requests r`: the request waits for a decision, and holds something back. */
 const pending = (sql: SqlClient.SqlClient, account: AccountId, which = isWaiting): Statement.Fragment =>

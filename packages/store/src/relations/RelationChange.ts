@@ -100,15 +100,17 @@ const setEdge = (
 
 /**
  * Whether the account can add one more. Only this account changes its list, and its reader row is locked, so the count
- * stays valid.
+ * stays valid. Suspended people do not count, but are looked up only for a full list.
  */
-const fits = (sql: SqlClient.SqlClient, table: "blocks" | "mutes", { account, other }: Input): Sql<boolean> =>
-  Effect.map(
-    sql<{ count: bigint }>`
-      SELECT count(*) AS count FROM ${sql(table)} m WHERE account = ${account} AND target <> ${other}
-        AND ${sql.literal(table === "mutes" ? isMuteActive : "true")} AND NOT ${sql.literal(isSuspended("m.target"))}`,
-    ([row]) => Number(row!.count) < blocksAndMutesMax
+const fits = (sql: SqlClient.SqlClient, table: "blocks" | "mutes", { account, other }: Input): Sql<boolean> => {
+  const hasRoom = (isCounted: string) => sql`(
+    SELECT count(*) < ${blocksAndMutesMax}::int FROM ${sql(table)} m WHERE account = ${account} AND target <> ${other}
+      AND ${sql.literal(table === "mutes" ? isMuteActive : "true")} AND ${sql.literal(isCounted)})`
+  return Effect.map(
+    sql<{ fits: boolean }>`SELECT ${hasRoom("true")} OR ${hasRoom(`NOT ${isSuspended("m.target")}`)} AS fits`,
+    ([row]) => row!.fits
   )
+}
 
 /** Ends a block or a mute. */
 const end = (sql: SqlClient.SqlClient, kind: "block" | "mute", { account, other }: Input): Sql<Done["outcome"]> =>

@@ -8,7 +8,7 @@ export interface Sizes {
   readonly followers: number
   readonly listed: number
   readonly tags: number
-  /** Half are blocked and half are muted. A fifth as many people block the viewer. */
+  /** Half are blocked and half are muted, and each had mentioned the viewer. A fifth as many people block the viewer. */
   readonly hidden: number
   readonly posts: number
   /** A tenth of the liked posts are also bookmarked. */
@@ -17,8 +17,11 @@ export interface Sizes {
   readonly liked: number
   /** Mentions of the viewer, and also reposts of the viewer's posts. */
   readonly mentions: number
+  /** About one in a hundred is unread. */
   readonly chats: number
   readonly groups: number
+  /** Strangers who ask to follow the viewer, and as many whose mentions the viewer's policy holds back. */
+  readonly requests: number
 }
 
 const heavySizes: Sizes = {
@@ -32,7 +35,8 @@ const heavySizes: Sizes = {
   liked: 83_000,
   mentions: 5_000,
   chats: 2_000,
-  groups: 200
+  groups: 200,
+  requests: 2_000
 }
 
 /** Enough to fill the pages that the heavy viewer's are compared with. */
@@ -47,7 +51,8 @@ const lightSizes: Sizes = {
   liked: 80,
   mentions: 20,
   chats: 20,
-  groups: 2
+  groups: 2,
+  requests: 50
 }
 
 /** With 12,000 people, the planner still chose other plans for search than on a large server. */

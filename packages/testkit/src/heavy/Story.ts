@@ -1,4 +1,5 @@
 /** What the people of the heavy data set have done, as statements. */
+import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
 import * as Rows from "../hot/Rows.ts"
 import { answers, members, type Names, people, topics, type Viewer } from "./Names.ts"
 
@@ -140,13 +141,36 @@ const likesOf = (names: Names, { id, sizes }: Viewer): ReadonlyArray<string> => 
   ]
 }
 
+/** What the viewer's notifications leave out, and what waits for a decision. */
+const unwantedOf = (names: Names, { firstKind, id, sizes }: Viewer): ReadonlyArray<string> => {
+  const [person, heldKind] = [personIn(names), firstKind + 9]
+  const mentions = (kind: number, count: number, first: number): string =>
+    Rows.posts(count, { id: names.posts(kind, count).sql("n"), author: person(`${first} + n`), mentions: id })
+  return [
+    mentions(firstKind + 8, sizes.hidden, names.heavy.sizes.follows),
+    mentions(heldKind, sizes.requests, people * 0.8),
+    `WITH held AS (
+       UPDATE notifications SET filtered = true WHERE account = ${id} AND object & 63 = ${heldKind} RETURNING *)
+     INSERT INTO notification_requests (account, from_account) SELECT account, from_account FROM held`,
+    `WITH asked AS (
+       INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify)
+       SELECT a.id, b.id, a.no, b.no, true, false FROM ${Rows.times(sizes.requests)}
+       JOIN accounts a ON a.id = ${person(`${people * 0.9} + n`)} JOIN accounts b ON b.id = ${id} RETURNING *)
+     INSERT INTO notifications (account, kind, object, from_account)
+     SELECT target, ${notificationKind.follow_request}, 0, account FROM asked`
+  ]
+}
+
 export const viewers = (names: Names): ReadonlyArray<string> => [
-  ...[names.heavy, names.light].flatMap((one) => [relationsOf, postsOf, likesOf].flatMap((part) => part(names, one))),
+  ...[names.heavy, names.light].flatMap((one) =>
+    [relationsOf, postsOf, likesOf, unwantedOf].flatMap((part) => part(names, one))
+  ),
   Rows.conversations("0", names.answerIds.at(0)),
+  "UPDATE conversations SET unread = true WHERE id % 100 = 0",
   // Each statement above wrote one kind of notification. Real ones arrive mixed.
   `WITH written AS (DELETE FROM notifications WHERE account IN (${names.heavy.id}, ${names.light.id}) RETURNING *)
-   INSERT INTO notifications (account, kind, object, from_account, group_key, created_at)
-   SELECT account, kind, object, from_account, group_key, created_at FROM written ORDER BY object, id`,
+   INSERT INTO notifications (account, kind, object, from_account, group_key, created_at, filtered)
+   SELECT account, kind, object, from_account, group_key, created_at, filtered FROM written ORDER BY object, id`,
   // Housekeeping keeps only recent engagements.
   `DELETE FROM engagements WHERE post_id < ${names.daysAgo(2)}`
 ]
