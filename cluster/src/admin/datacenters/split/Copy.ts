@@ -1,6 +1,7 @@
 /** The copy of a cell's database that becomes the new cell: a standby, a database on the same server, or a copied folder. */
 import type { Configuration } from "@rookery/config/Load"
 import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import * as Disk from "@rookery/observe/Disk"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { quoted } from "@rookery/store/backup/Layout"
 import * as Seal from "@rookery/store/cluster/SplitSeal"
@@ -88,9 +89,24 @@ const hasDatabase = (name: string) =>
     (sql) => Effect.map(sql`SELECT FROM pg_database WHERE datname = ${name}`, (rows) => rows.length > 0)
   )
 
+/** The room for a copied folder, relative to the database: the copy, and a quarter by which each half grows in its sweep. */
+const roomFactor = 1.5
+
+const folderObstacles = Effect.fnUntraced(function*(folder: string, settings: Disk.Settings) {
+  if (existsSync(folder)) return [`${folder} exists already`]
+  const sql = yield* SqlClient.SqlClient
+  // The WAL is copied too.
+  const [size] = yield* sql<{ bytes: number }>`
+    SELECT (${roomFactor}::float8 * pg_database_size(current_database()) + sum(size))::float8 AS bytes FROM pg_ls_waldir()`
+  return yield* Effect.match(Disk.requireRoom(folder, size!.bytes, settings), {
+    onSuccess: () => [],
+    onFailure: ({ message }) => [`the split needs ${Math.ceil(size!.bytes / Disk.megabyte)} MB, but ${message}`]
+  })
+})
+
 /** Runs on the database that is split, before anything changes. Returns why the copy would not work. */
-export const obstacles = Effect.fnUntraced(function*(copy: Copy) {
-  if (copy.kind === "folder") return existsSync(copy.folder) ? [`${copy.folder} exists already`] : []
+export const obstacles = Effect.fnUntraced(function*(copy: Copy, settings: Disk.Settings) {
+  if (copy.kind === "folder") return yield* folderObstacles(copy.folder, settings)
   const sql = yield* SqlClient.SqlClient
   if (copy.kind === "database") {
     if (yield* hasDatabase(copy.name)) return [`the database ${copy.name} exists already: name a new one, or a standby`]

@@ -81,7 +81,7 @@ const layOut = Effect.fnUntraced(function*({ configuration, to }: Work, wanted: 
 /** Runs on the cell's database, and changes nothing. Returns the site as it will be. */
 const check = Effect.fnUntraced(function*(work: Work, grown: Grow.Layout, parties: Parties.Parties) {
   const from = originOf(grown, work.configuration)
-  const obstacles = [...yield* Plan.obstacles, ...yield* Copy.obstacles(work.copy)]
+  const obstacles = [...yield* Plan.obstacles, ...yield* Copy.obstacles(work.copy, work.configuration)]
   if (obstacles.length > 0) return yield* refuse(obstacles.join("; "))
   yield* Halves.awaitNone(parties("check"), grown.known.length === 0 ? 0 : patience.servers)
   const plan = yield* Plan.planHalves
