@@ -15,8 +15,8 @@ const ofHalf = (what: string, as: Unit, of: (half: Sweep["halves"][number]) => n
 export const splitSweep = {
   section,
   method: "A server with the data of [a million people](#a-million-people) is split onto a standby, while 16 members " +
-    "post once a second. Both halves run on the same machine. All figures of a half are those of the half where " +
-    "they are higher.",
+    "post once a second. Both halves run on the same machine, and also run the nightly job during their sweeps. " +
+    "All figures of a half are those of the half where they are higher.",
   command: "split --parts sweep",
   trial: "split --parts sweep --people 3000",
   seconds: 4_000,

@@ -131,7 +131,7 @@ const splitUnderWrites = Effect.fnUntraced(function*({ keep, people, seed }: Pla
   return { finish, halves, wholeBytes: before.bytes, wholeTables }
 })
 
-/** Does not wait for the sweeps, which take hours with a million people. */
+/** Does not wait for the sweeps, which take about an hour with a million people. */
 export const measurePause = (plan: Plan) =>
   Effect.scoped(Effect.flatMap(splitUnderWrites(plan), ({ finish }) => finish))
 
