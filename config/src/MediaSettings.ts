@@ -36,7 +36,7 @@ export const media = {
   diskReserveMegabytes: optional(
     integer("DISK_RESERVE_MEGABYTES", 0, 100_000_000, {
       fallback: 1_024,
-      doc: "Free space on a disk at which uploads, imports and backups stop"
+      doc: "Free space on a disk at which uploads, imports and backups stop, and which a split must leave"
     }),
     "a fifth of the disk, at most 1024"
   ),

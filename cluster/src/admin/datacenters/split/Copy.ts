@@ -89,18 +89,27 @@ const hasDatabase = (name: string) =>
     (sql) => Effect.map(sql`SELECT FROM pg_database WHERE datname = ${name}`, (rows) => rows.length > 0)
   )
 
-/** The room for a copied folder, relative to the database: the copy, and a quarter by which each half grows in its sweep. */
-const roomFactor = 1.5
+/** In bytes. `walMax` is `max_wal_size`. */
+interface Sizes {
+  readonly database: number
+  readonly wal: number
+  readonly walMax: number
+}
+
+/** The copy, and the growth of both halves. In its sweep, a half grows by a quarter and writes twice its size as WAL. */
+const roomFor = ({ database, wal, walMax }: Sizes): number =>
+  database + wal + 2 * (database / 4 + Math.min(walMax, 2 * database))
 
 const folderObstacles = Effect.fnUntraced(function*(folder: string, settings: Disk.Settings) {
   if (existsSync(folder)) return [`${folder} exists already`]
   const sql = yield* SqlClient.SqlClient
-  // The WAL is copied too.
-  const [size] = yield* sql<{ bytes: number }>`
-    SELECT (${roomFactor}::float8 * pg_database_size(current_database()) + sum(size))::float8 AS bytes FROM pg_ls_waldir()`
-  return yield* Effect.match(Disk.requireRoom(folder, size!.bytes, settings), {
+  const [sizes] = yield* sql<Sizes>`
+    SELECT pg_database_size(current_database())::float8 AS database, sum(size)::float8 AS wal,
+      pg_size_bytes(current_setting('max_wal_size'))::float8 AS "walMax" FROM pg_ls_waldir()`
+  const bytes = roomFor(sizes!)
+  return yield* Effect.match(Disk.requireRoom(folder, bytes, settings), {
     onSuccess: () => [],
-    onFailure: ({ message }) => [`the split needs ${Math.ceil(size!.bytes / Disk.megabyte)} MB, but ${message}`]
+    onFailure: ({ message }) => [`the split needs ${Math.ceil(bytes / Disk.megabyte)} MB, but ${message}`]
   })
 })
 
