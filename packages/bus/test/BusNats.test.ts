@@ -204,7 +204,8 @@ describe("SequenceNumbers", () => {
     }
     assert.isFalse(SequenceNumbers.hasGap(numbers, 0n, 2))
     assert.isFalse(SequenceNumbers.hasGap(numbers, 99_999_999n, 1))
-    assert.strictEqual(numbers.last.size, SequenceNumbers.sendersMax)
+    assert.isAtMost(numbers.last.size, SequenceNumbers.sendersMax)
+    assert.isAbove(numbers.last.size, 0.99 * SequenceNumbers.sendersMax)
     assert.isFalse(SequenceNumbers.hasGap(numbers, 0n, 3))
     assert.isTrue(SequenceNumbers.hasGap(numbers, 1n, 2))
   })

@@ -9,7 +9,7 @@ const droppedShare = 1 / 128
 const dropOldest = <K>(keys: Map<K, unknown> | Set<K>, max: number): void => {
   if (keys.size <= max) return
   const oldest = keys.keys()
-  for (let left = max * droppedShare; left > 0; left--) keys.delete(oldest.next().value!)
+  for (let left = Math.max(1, max * droppedShare); left > 0; left--) keys.delete(oldest.next().value!)
 }
 
 /** Returns whether `recent` has the key. Otherwise adds it, and drops the oldest keys if there are more than `max`. */

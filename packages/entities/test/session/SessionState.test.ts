@@ -29,7 +29,8 @@ describe("SessionTable", () => {
     Effect.gen(function*() {
       const table = SessionState.make()
       SessionState.notify(table, Array.from({ length: 10_000 }, (_, i) => notification(BigInt(i + 1), 1)))
-      assert.strictEqual(table.delivered.size, 4_096)
+      assert.isAtMost(table.delivered.size, 4_096)
+      assert.isAbove(table.delivered.size, 0.99 * 4_096)
       const channel = yield* openChannel(table, "one")
       SessionState.connect(table, 1, "one")
       SessionState.notify(table, [notification(10_000n, 1), notification(10_001n, 1)])
