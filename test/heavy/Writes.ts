@@ -6,6 +6,9 @@
 const undone = (path: string, ...verbs: ReadonlyArray<string>) =>
   verbs.map((verb) => [`POST ${path}/${verb}`, `POST ${path}/un${verb}`])
 
+/** A route may skip a value that has not changed. */
+const twice = (request: string, one: string, other: string) => [request + one, request + other]
+
 const posted = (parameters: string) => [`POST v1/statuses?${parameters}`, "DELETE v1/statuses/{previous}"]
 
 export const writes: ReadonlyArray<ReadonlyArray<string>> = [
@@ -17,14 +20,14 @@ export const writes: ReadonlyArray<ReadonlyArray<string>> = [
   ["POST v1/statuses?status=Helo", "PUT v1/statuses/{previous}?status=Hello"],
   ...undone("v1/statuses/{answer}", "favourite", "reblog", "bookmark", "mute"),
   ...undone("v1/accounts/{stranger}", "follow", "mute", "block"),
-  ["POST v1/accounts/{stranger}/note?comment=Hello"],
+  twice("POST v1/accounts/{stranger}/note?comment=", "Hello", "Bye"),
   ["POST v1/tags/topic1/unfollow", "POST v1/tags/topic1/follow"],
   ["DELETE v1/lists/{list}/accounts?account_ids[]={friend}", "POST v1/lists/{list}/accounts?account_ids[]={friend}"],
   ["POST v2/filters?title=Rain&context[]=home", "DELETE v2/filters/{previous}"],
   ["POST x/groups/{group}/leave", "POST x/groups/{group}/join"],
   ["POST v1/conversations/{chat}/unread", "POST v1/conversations/{chat}/read"],
-  ["POST v1/markers?home[last_read_id]={answer}"],
-  ["POST x/timelines/for-you/seen?status_ids[]={answer}"],
-  ["PATCH v1/accounts/update_credentials?note=Hello", "PATCH v1/accounts/update_credentials?note=Bye"],
+  twice("POST v1/markers?home[last_read_id]=", "{question}", "{answer}"),
+  ["POST v1/statuses?status=New", "POST x/timelines/for-you/seen?status_ids[]={previous}"],
+  twice("PATCH v1/accounts/update_credentials?note=", "Hello", "Bye"),
   ["PUT x/safety_mode?duration=day", "DELETE x/safety_mode"]
 ]

@@ -1,5 +1,5 @@
 /**
- * All published figures, and the runs that measure them. Together they take about three hours on two slow cores, so
+ * All published figures, and the runs that measure them. Together they take about five hours on two slow cores, so
  * a figure belongs here only if it helps somebody to choose or to size a server.
  */
 import * as Cells from "../cells/Report.ts"

@@ -59,7 +59,7 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const { more, scale, seconds, seed } = options
   const parts = partsOf(options, ["pause", "sweep", "load"])
   const plan = { people: Math.round(scale * whole(options, "people", 1_000_000)), seed, keep: more.get("keep") }
-  const pause = parts.includes("pause") ? yield* Pause.measurePause(plan) : undefined
+  const pause = parts.includes("pause") && !parts.includes("sweep") ? yield* Pause.measurePause(plan) : undefined
   const sweep = parts.includes("sweep") ? yield* Pause.measureSweep(plan) : undefined
   const load = parts.includes("load") ? yield* HalfLoad.measure({ ...warm, seconds, seed }) : undefined
   const splits = [pause, sweep].filter((one) => one !== undefined)
@@ -87,7 +87,7 @@ export const split: Bench = {
   name: "split",
   about: "the pause and the sweep of `rookery datacenters split`, and the size and load of each half",
   options: {
-    parts: "parts to run, separated by commas: pause, sweep, load (all)",
+    parts: "parts to run, separated by commas: pause, sweep (which includes it), load (all)",
     people: "people of the parts pause and sweep (1,000,000 × scale)",
     keep: "folder that keeps the loaded database of those parts for later runs"
   },

@@ -20,7 +20,7 @@ export interface Sizes {
   /** About one in a hundred is unread. */
   readonly chats: number
   readonly groups: number
-  /** Strangers who ask to follow the viewer, and as many whose mentions the viewer's policy holds back. */
+  /** Strangers who ask to follow the viewer, and as many whose mentions the viewer's policy holds back, a few with a message. */
   readonly requests: number
 }
 

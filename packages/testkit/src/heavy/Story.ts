@@ -144,14 +144,21 @@ const likesOf = (names: Names, { id, sizes }: Viewer): ReadonlyArray<string> => 
 /** What the viewer's notifications leave out, and what waits for a decision. */
 const unwantedOf = (names: Names, { firstKind, id, sizes }: Viewer): ReadonlyArray<string> => {
   const [person, heldKind] = [personIn(names), firstKind + 9]
-  const mentions = (kind: number, count: number, first: number): string =>
-    Rows.posts(count, { id: names.posts(kind, count).sql("n"), author: person(`${first} + n`), mentions: id })
+  const mentions = (kind: number, count: number, first: number, isPrivate = false): string =>
+    Rows.posts(count, {
+      id: names.posts(kind, count).sql("n"),
+      author: person(`${first} + n`),
+      mentions: id,
+      isPrivate
+    })
   return [
     mentions(firstKind + 8, sizes.hidden, names.heavy.sizes.follows),
     mentions(heldKind, sizes.requests, people * 0.8),
+    mentions(heldKind + 1, sizes.requests / 50, people * 0.8, true),
     `WITH held AS (
-       UPDATE notifications SET filtered = true WHERE account = ${id} AND object & 63 = ${heldKind} RETURNING *)
-     INSERT INTO notification_requests (account, from_account) SELECT account, from_account FROM held`,
+       UPDATE notifications SET filtered = true
+       WHERE account = ${id} AND object & 63 IN (${heldKind}, ${heldKind + 1}) RETURNING *)
+     INSERT INTO notification_requests (account, from_account) SELECT DISTINCT account, from_account FROM held ORDER BY 2`,
     `WITH asked AS (
        INSERT INTO follow_requests (account, target, account_no, target_no, reblogs, notify)
        SELECT a.id, b.id, a.no, b.no, true, false FROM ${Rows.times(sizes.requests)}
@@ -162,11 +169,11 @@ const unwantedOf = (names: Names, { firstKind, id, sizes }: Viewer): ReadonlyArr
 }
 
 export const viewers = (names: Names): ReadonlyArray<string> => [
-  ...[names.heavy, names.light].flatMap((one) =>
-    [relationsOf, postsOf, likesOf, unwantedOf].flatMap((part) => part(names, one))
-  ),
+  ...[names.heavy, names.light].flatMap((one) => [relationsOf, postsOf, likesOf].flatMap((part) => part(names, one))),
   Rows.conversations("0", names.answerIds.at(0)),
   "UPDATE conversations SET unread = true WHERE id % 100 = 0",
+  // Held messages are in no conversation, so they come afterwards.
+  ...[names.heavy, names.light].flatMap((one) => unwantedOf(names, one)),
   // Each statement above wrote one kind of notification. Real ones arrive mixed.
   `WITH written AS (DELETE FROM notifications WHERE account IN (${names.heavy.id}, ${names.light.id}) RETURNING *)
    INSERT INTO notifications (account, kind, object, from_account, group_key, created_at, filtered)
